@@ -68,6 +68,14 @@ void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
   details.update(load.details);
 }
 
+// Without a trace, a store has only the verdicts of its history and its replicas.
+void add_untraced_properties(const Experiment& experiment, VerbResult& result) {
+  if (!experiment.document.contains("properties")) return;
+  for (const std::string& name : experiment.properties)
+    if (std::ranges::count(result.verdicts, name, &PropertyVerdict::property) == 0)
+      result.verdicts.push_back({name, Verdict::kUnknown, 0, "there is no trace; add --traces"});
+}
+
 }  // namespace
 
 VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const std::atomic<bool>& stop,
@@ -105,6 +113,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     report_stall(details.at("operations"), experiment, run, result);
     add_simulated_load(job, run, cluster.distances(), stop, result);
   }
+  if (!job.traces && job.has_generators()) add_untraced_properties(experiment, result);
   details.emplace("timeline", nlohmann::json::array());
   merge_repeated_verdicts(result);
   add_signature_metrics(details["nodes"], result);

@@ -62,9 +62,7 @@ void check_offered_section(const Experiment& experiment, const ErasedConfig& con
 }
 
 void note_failures(const OfferReport& offered, VerbResult& result) {
-  if (offered.failed == 0) return;
-  result.lines.push_back(
-      fmt::format("note: the protocol gave up {} requests, and the latencies leave them out", offered.failed));
+  add_failed(offered.failed, result);
   if (!offered.only_failing.empty())
     result.lines.push_back(fmt::format("note: all requests failed at process {}; load/processes names who takes them",
                                        fmt::join(offered.only_failing, ", ")));
@@ -113,7 +111,6 @@ VerbResult result_of_offer(const Job& job, const FinishedRun& run) {
   VerbResult result;
   add_answers(load_command(*job.load), report, result);
   add_success(static_cast<double>(report.answered), static_cast<double>(report.unanswered + offered.failed), result);
-  result.metrics["failed"] = static_cast<double>(offered.failed);
   for (const char* name : {"sent", "bytes_out", "outputs"})
     if (const auto counter = tally.counters.find(name); counter != tally.counters.end())
       result.metrics.insert(*counter);

@@ -1,6 +1,7 @@
 // A point of a `load` sweep with load/simulated, and what its figures can be trusted for.
 #include <fmt/format.h>
 
+#include "deploy/cluster/judge.hpp"
 #include "deploy/hosts/bottleneck.hpp"
 #include "deploy/hosts/job.hpp"
 #include "deploy/simulated/loaded_simulation.hpp"
@@ -9,6 +10,7 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
 
 namespace parley::cli::hosts {
@@ -105,16 +107,24 @@ void add_property_verdicts(const Experiment& store, const LoadedRun& loaded, Ver
     }
 }
 
-void judge_before_planned_crashes(const Job& job, LoadPlan plan, const std::atomic<bool>& stop, VerbResult& result) {
-  Experiment endless = job.experiment();
-  endless.max_ticks = sim::kNoLimit;
-  const auto run_until_crash = [&](const Experiment& earlier) {
-    plan.last_tick = earlier.max_ticks;
-    VerbResult found;
-    add_property_verdicts(earlier, run_load_plan(earlier, plan, job.seed, stop), found);
-    return found;
-  };
-  simulate_before_crashes(endless, run_until_crash, result);
+void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
+  world::Scope scope;
+  scope.limit("invariants", (loaded.judged.bits & loaded.sampled.bits) != 0,
+              "invariants at only some steps, unless `properties` names them");
+  scope.limit("settling", has_settling(find_protocol(store).properties, loaded.judged),
+              "\"eventually always\" is checked only at the end of a run");
+  if (!scope.limits.empty()) add_scope(scope, result);
+  name_unjudged(loaded.crashed.size(), result);
+}
+
+// The store's clients open their sessions first, so a fault may be over before anything is measured.
+void note_early_faults(const Experiment& store, const LoadFigures& found, VerbResult& result) {
+  FinishedRun planned{.files = {}, .seconds = found.to, .has_generators = true};
+  for (const faults::CrashFault& crash : store.faults.crashes)
+    planned.faults.push_back(
+        {"crash", crash.process.value,
+         static_cast<double>(crash.at_tick.count) * static_cast<double>(store.deploy.tick_ms) / 1000});
+  note_unmeasured_faults(store, planned, found.from, found.to - found.from, result);
 }
 
 void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
@@ -173,14 +183,16 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   VerbResult result = empty_result("load", store.file, job.seed);
   add_simulated_figures(found, result);
   add_simulated_verdicts(store, run, result);
-  judge_before_planned_crashes(job, plan, stop, result);
+  add_limits(store, run, result);
   result.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
   const nlohmann::json none = nlohmann::json::array();
   result.details["run"] = {{"seconds", found.to}, {"faults", none}, {"nodes", none}, {"timeline", none}};
   if (run.run.ending == sim::Ending::kViolation && !found.has_answers()) return result;  // it has measured nothing
   result.metrics["operations_per_second"] = found.per_second;
   result.metrics["overloaded"] = job.load->rate > 0 && (found.is_overloaded || !found.has_answers()) ? 1 : 0;
+  if (job.offer) add_failed(found.failed, result);
   if (!found.has_answers()) return result;
+  if (!job.offer && has_timed_faults(store)) note_early_faults(store, found, result);
   if (job.offer) {  // it lasts as long as a real run, and seeks no steady state
     for (const char* name : {"steady", "uncertainty_percent"}) result.metrics.erase(name);
     add_repeated(found.repeated, result);

@@ -1,13 +1,15 @@
 #include "deploy/simulated/loaded_simulation.hpp"
 
-#include <cmath>
+#include <deque>
+#include <limits>
 #include <map>
 #include <memory>
 
+#include "deploy/simulated/load_driver.hpp"
 #include "deploy/simulated/offer_report.hpp"
+#include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/runs.hpp"
-#include "net/sim/simulation.hpp"
 #include "net/store/ask_due.hpp"
 #include "net/store/load_signs.hpp"
 #include "protocols/core/problems/log_output.hpp"
@@ -16,112 +18,7 @@
 namespace parley::cli::hosts {
 namespace {
 
-using LoadedStore = faults::Mixed<Erased>;
-
-// What every simulated load has: the kills that outputs trigger, and how busy the servers were. Times are nanoseconds.
-class LoadDriver : public sim::Driver<LoadedStore> {
- public:
-  LoadDriver(const Experiment& store, const LoadedStore::Config& config, const sim::Options& options,
-             const LoadPlan& plan)
-      : simulation_(config, options),
-        servers_(store.n),
-        processes_(process_count(config)),
-        most_steps_(plan.repeats_real_run ? plan.load.max_steps : UINT64_MAX),
-        nanos_per_part_(static_cast<double>(store.deploy.tick_ms)),
-        armed_kills_(store.deploy.kills) {}
-
-  LoadedRun run() {
-    LoadedRun result{.run = simulation_.run(*this)};
-    if (is_measured()) result.figures = figures();
-    result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;
-    result.judged.bits = ~(simulation_.monitor().unpromised() | simulation_.monitor().untestable()).bits;
-    for (const Kill& kill : armed_kills_) result.missed_kills.push_back(kill.on_output);
-    for (const auto& [time, plan] : planned_)
-      if (plan.first.kind == sim::Agenda::Kind::kCrash) result.missed_kills.push_back(plan.second);
-    // Work counts when it is queued, so it can exceed the time.
-    const auto rate = [&](std::uint64_t amount) {
-      return static_cast<double>(amount) / static_cast<double>(now_ - begin_ + 1);
-    };
-    for (ProcessId id{0}; const Spent& before : spent_before_) {
-      const Spent after = spent_by(id);
-      result.busy_cores += rate(after.cpu - before.cpu);
-      if (++id.value > servers_) continue;
-      result.cpu_share = std::clamp(rate(after.cpu - before.cpu), result.cpu_share, 1.0);
-      result.disk_share = std::clamp(rate(after.disk - before.disk), result.disk_share, 1.0);
-      result.bytes_per_second =
-          std::max(result.bytes_per_second, 1e9 / nanos_per_part_ * rate(after.bytes - before.bytes));
-    }
-    return result;
-  }
-
-  void hear(ProcessId self, const LoadedStore::Output& output, std::uint64_t time) final {
-    if (self.value < servers_) plan_kills(self, output, nanos_of(time));
-    observe(self, output, nanos_of(time));
-  }
-
-  std::uint64_t act(std::uint64_t now) final {
-    if (!is_measured()) now_ = now;
-    while (!planned_.empty() && planned_.begin()->first <= nanos_of(now))
-      simulation_.inject(planned_.extract(planned_.begin()).mapped().first);
-    if (has_begun() && spent_before_.empty()) {
-      begin_ = now;
-      for (ProcessId id{0}; id.value < processes_; ++id.value) spent_before_.push_back(spent_by(id));
-    }
-    double wake = ask(nanos_of(now));
-    if (!planned_.empty()) wake = std::min(wake, planned_.begin()->first);
-    return static_cast<std::uint64_t>(std::ceil(wake / nanos_per_part_));
-  }
-
-  bool is_done() const final { return (is_measured() && !awaits_properties()) || simulation_.steps() > most_steps_; }
-  const std::uint32_t& progress() const { return simulation_.progress(); }
-
- protected:
-  virtual void observe(ProcessId self, const LoadedStore::Output& output, double time) = 0;
-  // Makes the requests that are due, and returns when it must be called again at the latest.
-  virtual double ask(double now) = 0;
-  virtual bool has_begun() const = 0;
-  virtual bool is_measured() const = 0;
-  virtual bool awaits_properties() const { return false; }
-  virtual LoadFigures figures() const = 0;
-
-  sim::Simulation<LoadedStore> simulation_;
-  std::uint32_t servers_;
-  std::uint32_t processes_;
-
- private:
-  struct Spent {
-    std::uint64_t cpu = 0;
-    std::uint64_t disk = 0;
-    std::uint64_t bytes = 0;
-  };
-
-  double nanos_of(std::uint64_t time) const { return static_cast<double>(time) * nanos_per_part_; }
-
-  Spent spent_by(ProcessId server) const {
-    const sim::Processors& processors = simulation_.processors();
-    return {processors.time_working(server), processors.time_syncing(server), simulation_.bytes_sent(server)};
-  }
-
-  void plan_kills(ProcessId server, const LoadedStore::Output& output, double time) {
-    std::erase_if(armed_kills_, [&](const Kill& kill) {
-      if (!to_text(output).starts_with(kill.on_output)) return false;
-      const auto plan = [&](std::uint64_t after_ms, sim::Agenda::Kind kind) {
-        planned_.insert({time + 1e6 * static_cast<double>(after_ms), {{0, server, kind}, kill.on_output}});
-      };
-      plan(kill.after_ms, sim::Agenda::Kind::kCrash);
-      if (kill.restart_after_ms) plan(kill.after_ms + *kill.restart_after_ms, sim::Agenda::Kind::kRestart);
-      return true;
-    });
-  }
-
-  std::uint64_t most_steps_;
-  double nanos_per_part_;  // a tick has as many parts as a millisecond has nanoseconds
-  std::vector<Kill> armed_kills_;
-  std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
-  std::uint64_t now_ = 0;
-  std::uint64_t begin_ = 0;  // of the load
-  std::vector<Spent> spent_before_;
-};
+constexpr double kNever = std::numeric_limits<double>::infinity();
 
 class StoreDriver final : public LoadDriver {
  public:
@@ -173,46 +70,95 @@ class OfferDriver final : public LoadDriver {
   bool holds(ProcessId, const LoadedStore::Timer&) override { return false; }
 
  private:
+  struct Taker {
+    OpenRequests open;
+    std::deque<std::uint64_t> waiting = {};  // the requests that became due while it was paused
+  };
+
+  // An end is known when its step is taken, and a busy process reaches it later.
   void observe(ProcessId self, const LoadedStore::Output& output, double time) override {
-    const auto open = open_.find(self);
-    if (open == open_.end() || is_measured_) return;
-    for (const EndedRequest& ended : open->second.observe(output))
-      ends_.push_back({ended.number, static_cast<std::uint64_t>(time / 1e3), ended.has_failed});
+    const auto taker = takers_.find(self);
+    if (taker == takers_.end() || is_measured_) return;
+    for (const EndedRequest& ended : taker->second.open.observe(output))
+      ends_[self].push_back({ended.number, static_cast<std::uint64_t>(time / 1e3), ended.has_failed});
+  }
+
+  void forget(ProcessId crashed, double now) override {
+    takers_.erase(crashed);
+    std::erase_if(ends_[crashed], [&](const TimedRequest& end) { return nanos(end) > now; });
+  }
+
+  static double nanos(const TimedRequest& end) { return 1e3 * static_cast<double>(end.micros); }
+
+  // Returns when the next is due or a paused taker wakes.
+  double offer_due_requests(double now) {
+    double next = kNever;
+    for (; arrivals_.next(); arrivals_.advance()) {
+      const DueRequest& request = *arrivals_.next();
+      if (const double due = 1e3 * static_cast<double>(request.micros); due > now) {
+        next = due;
+        break;
+      }
+      if (!simulation_.local(request.process).up) continue;
+      takers_.try_emplace(request.process, OpenRequests(completion_, offer_.payload_bytes))
+          .first->second.waiting.push_back(request.number);
+    }
+    for (auto& [process, taker] : takers_) {
+      if (taker.waiting.empty()) continue;
+      if (const double awake = nanos_of(simulation_.awake_at(process)); awake > now) {
+        next = std::min(next, awake);
+        continue;
+      }
+      for (; !taker.waiting.empty(); taker.waiting.pop_front()) {
+        taker.open.take(taker.waiting.front());
+        simulation_.submit(process, make_request(table_, taker.waiting.front(), offer_.payload_bytes));
+      }
+    }
+    return next;
+  }
+
+  // When the last request ends or is given up, as far as that is known.
+  double end_of_load() const {
+    const double latest = 1e9 * (offer_.seconds + kOfferPatience);
+    for (const auto& [process, taker] : takers_)
+      if (!taker.open.empty() || !taker.waiting.empty()) return latest;
+    double end = 1e9 * offer_.seconds;
+    for (const auto& [process, ends] : ends_)
+      if (!ends.empty()) end = std::max(end, nanos(ends.back()));
+    return std::min(end, latest);
   }
 
   double ask(double now) override {
-    has_time_left_ = now + 1 < limit_;  // a wake is rounded
-    if (is_measured_) return limit_;
-    std::erase_if(open_, [this](const auto& one) { return !simulation_.local(one.first).up; });
-    for (; arrivals_.next(); arrivals_.advance()) {
-      const DueRequest& request = *arrivals_.next();
-      if (const double due = 1e3 * static_cast<double>(request.micros); due > now) return due;
-      if (!simulation_.local(request.process).up) continue;
-      open_.try_emplace(request.process, completion_, offer_.payload_bytes).first->second.take(request.number);
-      simulation_.submit(request.process, make_request(table_, request.number, offer_.payload_bytes));
+    if (!is_measured_) {
+      const double next = offer_due_requests(now);
+      if (arrivals_.next()) return next;
+      if (const double end = end_of_load(); now + 1 < end) return std::min(next, end);  // a wake is rounded
+      is_measured_ = true;
+      if (limit_ > 0) limit_ = std::max(limit_, now + 1e9 * kSecondsToDecide);
     }
-    const bool has_open = std::ranges::any_of(open_, [](const auto& one) { return !one.second.empty(); });
-    const double end = 1e9 * (offer_.seconds + (has_open ? kOfferPatience : 0));
-    is_measured_ = now + 1 >= end;
-    if (!is_measured_) return end;
-    if (limit_ > 0) limit_ = std::max(limit_, now + 1e9 * kSecondsToDecide);
     has_time_left_ = now + 1 < limit_;
+    may_relapse_ = may_relapse_ || has_settling(table_.facts.properties, simulation_.monitor().unfulfilled());
     return limit_;
   }
 
   bool has_begun() const override { return true; }
   bool is_measured() const override { return is_measured_; }
   // As a real run does, so that a channel settles, and the properties about that are tested.
-  bool awaits_properties() const override { return has_time_left_ && !simulation_.monitor().unfulfilled().empty(); }
+  bool awaits_properties() const override {
+    return has_time_left_ && (may_relapse_ || !simulation_.monitor().unfulfilled().empty());
+  }
 
   LoadFigures figures() const override {
-    const OfferReport offered = report_offer(offer_, warm_up_, ends_);
+    std::vector<TimedRequest> all_ends;
+    for (const auto& [process, ends] : ends_) all_ends.insert(all_ends.end(), ends.begin(), ends.end());
+    const OfferReport offered = report_offer(offer_, warm_up_, all_ends);
     const store::LoadReport& report = offered.report;
     const store::Histogram& latency = report.latency;
     const auto in_ms = [&](double share) { return static_cast<double>(latency.quantile(share)) / 1e6; };
     LoadFigures found{.from = warm_up_, .to = offer_.seconds};
     found.unanswered = report.unanswered;
     found.repeated = offered.repeated;
+    found.failed = offered.failed;
     found.requests = latency.count() + report.unanswered;
     if (const std::size_t all = report.history.size() + offered.failed; all > 0)
       found.completed_percent = 100 * static_cast<double>(report.answered) / static_cast<double>(all);
@@ -229,8 +175,9 @@ class OfferDriver final : public LoadDriver {
   double limit_;  // of the wait for properties; 0: there is none
   Completion completion_;
   RequestArrivals arrivals_;
-  std::map<ProcessId, OpenRequests> open_;
-  std::vector<TimedRequest> ends_;
+  std::map<ProcessId, Taker> takers_;
+  std::map<ProcessId, std::vector<TimedRequest>> ends_;
+  bool may_relapse_ = false;  // so the first moment at which all properties are fulfilled shows nothing
   bool is_measured_ = false;
   bool has_time_left_ = true;
 };
@@ -260,24 +207,26 @@ PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan
   return judged;
 }
 
-}  // namespace
-
-LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
-                         const std::atomic<bool>& stop, double tolerance) {
-  return run_load_plan(store, {load, has_timed_faults(store), tolerance}, seed, stop);
-}
-
-LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
+// The monitor expects only the processes of `crashing` to crash.
+LoadedRun run_expecting(const ProcessSet& crashing, const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
   faults::ActsByStrategy acts;
   faults::MixedConfig<Erased> config = mixed_config<Erased>(store);
   config.acts = &acts;
+  std::erase_if(config.plan.crashes, [&](const auto& crash) { return !crashing.contains(crash.process); });
+  store.faults.churned.for_each([&](ProcessId process) {
+    if (!crashing.contains(process)) config.plan.churned.erase(process);
+  });
   const ProtocolFacts& facts = config.honest.table().facts;
   sim::Options options = environment_of(store);
   options.seed = seed;
   options.stop = &stop;
-  options.max_ticks = plan.last_tick;
+  options.max_ticks = sim::kNoLimit;
   options.correct = LoadedStore::correct(config);
+  crashing.for_each([&](ProcessId process) {  // deploy/kills is no part of the plan
+    if (!facts.has_durable && std::ranges::count(config.plan.crashes, process, &faults::CrashFault::process) == 0)
+      options.correct.erase(process);
+  });
   options.judged = judged_under_load(store, plan, facts);
   options.inspections = inspections_of(store, process_count(config), true);
   if (!options.processing) options.processing.emplace();
@@ -289,6 +238,41 @@ LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint
   result.judged.bits = (result.judged | result.run.broken).bits & options.judged.bits;
   if (samples_invariants(store)) result.sampled = facts.invariants();
   return result;
+}
+
+}  // namespace
+
+bool has_settling(std::span<const PropertyInfo> properties, PropertySet some) {
+  for (std::size_t at = 0; at < properties.size(); ++at)
+    if (some.contains(at) && properties[at].kind == PropertyKind::kEventuallyAlways) return true;
+  return false;
+}
+
+LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
+                         const std::atomic<bool>& stop, double tolerance) {
+  return run_load_plan(store, {load, has_timed_faults(store), tolerance}, seed, stop);
+}
+
+// A monitor ignores a process that crashes and keeps nothing (experiment/engines/before_crashes.hpp). So the run first
+// trusts everybody, and begins again whenever a trusted process crashes. Only its monitor differs each time.
+LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
+                        const std::atomic<bool>& stop) {
+  ProcessSet planned = store.faults.churned;
+  for (const faults::CrashFault& crash : store.faults.crashes) planned.insert(crash.process);
+  const bool judges_until_crashes = !plan.repeats_real_run && !find_protocol(store).has_durable;
+  for (ProcessSet crashed;;) {
+    ProcessSet crashing = crashed;
+    if (!judges_until_crashes || crashed.size() >= kJudgedCrashes)
+      planned.for_each([&](ProcessId process) { crashing.insert(process); });
+    LoadedRun result = run_expecting(crashing, store, plan, seed, stop);
+    const bool is_whole = result.crashed.empty();
+    if (!is_whole && !result.run.broken.empty()) result.run.ending = sim::Ending::kViolation;
+    if (is_whole || result.run.ending == sim::Ending::kViolation || stop) {
+      result.crashed = judges_until_crashes ? crashing : ProcessSet();
+      return result;
+    }
+    result.crashed.for_each([&](ProcessId process) { crashed.insert(process); });
+  }
 }
 
 }  // namespace parley::cli::hosts

@@ -15,6 +15,7 @@ struct LoadedRun {
   PropertySet judged = {};                     // the properties that such a run can test
   PropertySet sampled = {};                    // those that were checked at only some steps
   std::vector<std::string> missed_kills = {};  // their outputs
+  ProcessSet crashed = {};                     // the correct processes that did, and keep nothing
   // Under load, of the server with the most.
   double cpu_share = 0;
   double disk_share = 0;
@@ -22,6 +23,9 @@ struct LoadedRun {
   double busy_cores = 0;     // of all processes together
   bool is_given_up = false;  // see LoadPlan::repeats_real_run
 };
+
+// Whether one of them is "eventually always".
+bool has_settling(std::span<const PropertyInfo> properties, PropertySet some);
 
 // The same arguments give the same result. REQUIRES: `store` is the experiment of a store, and no client is faulty.
 LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,

@@ -42,6 +42,13 @@ OfferReport report_offer(const Offer& offer, double warm_up, std::span<const Tim
   return all;
 }
 
+void add_failed(std::uint64_t failed, VerbResult& result) {
+  result.metrics["failed"] = static_cast<double>(failed);
+  if (failed > 0)
+    result.lines.push_back(
+        fmt::format("note: the protocol gave up {} requests, and the latencies leave them out", failed));
+}
+
 void add_repeated(std::uint64_t repeated, VerbResult& result) {
   result.metrics["repeated"] = static_cast<double>(repeated);
   if (repeated == 0) return;

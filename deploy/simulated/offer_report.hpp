@@ -26,7 +26,8 @@ struct OfferReport {
 // A request that ends after the patience has no answer.
 OfferReport report_offer(const Offer& offer, double warm_up, std::span<const TimedRequest> ends);
 
-// Sets the metric `repeated`, with a note unless it is 0.
+// Each sets the metric of its name, with a note unless it is 0.
+void add_failed(std::uint64_t failed, VerbResult& result);
 void add_repeated(std::uint64_t repeated, VerbResult& result);
 
 // Warns if the first answers come so long after the warm-up that the throughput in the result's metrics is too low.

@@ -18,11 +18,10 @@ namespace parley::cli::hosts {
 
 struct LoadPlan {
   LoadSection load;
-  bool has_fixed_length = false;         // measures `seconds`, as a real run does; otherwise until a steady state
-  double tolerance = 0.05;               // of a steady state, see relative_uncertainty()
-  bool repeats_real_run = false;         // it has the arrivals of the real generator, and is given up at `max_steps`
-  std::optional<Offer> offer = {};       // in place of a store's clients; its length is fixed
-  std::uint64_t last_tick = UINT64_MAX;  // where it is cut short, without figures
+  bool has_fixed_length = false;    // measures `seconds`, as a real run does; otherwise until a steady state
+  double tolerance = 0.05;          // of a steady state, see relative_uncertainty()
+  bool repeats_real_run = false;    // it has the arrivals of the real generator, and is given up at `max_steps`
+  std::optional<Offer> offer = {};  // in place of a store's clients; its length is fixed
 };
 
 struct LoadFigures {
@@ -39,6 +38,7 @@ struct LoadFigures {
   std::uint64_t turned_away = 0;                 // due in that time, but never sent
   std::uint64_t without_session = 0;             // sent late, because all sessions were busy
   std::uint64_t repeated = 0;                    // of an offer: requests that ended twice
+  std::uint64_t failed = 0;                      // and those that the protocol gave up
   bool is_steady = false;
   bool is_overloaded = false;
   bool has_spare_capacity = false;  // see net/store/load_signs.hpp

@@ -5,21 +5,33 @@
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/engines/scope.hpp"
+#include "net/sim/churn.hpp"
 
 namespace parley::cli {
 namespace {
 
-// In microseconds, as the ticks of a real run's steps are. 0: the plan does not say.
-std::uint64_t time_of_first_crash(const Experiment& experiment, std::uint32_t process) {
-  std::uint64_t first = 0;
+// In microseconds, as the ticks of a real run's steps are; none if only deploy/kills says when. The launcher draws
+// churn from the run's seed (deploy/cluster/local_cluster.cpp).
+std::optional<double> time_of_first_crash(const Experiment& experiment, const world::Trace& trace, ProcessId process) {
+  const auto in_micros = [&](std::uint64_t tick) {
+    return 1e3 * static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms);
+  };
+  std::optional<double> first;
+  const auto add = [&](std::uint64_t tick) { first = std::min(first.value_or(in_micros(tick)), in_micros(tick)); };
   for (const faults::CrashFault& crash : experiment.faults.crashes)
-    if (crash.process.value == process && (first == 0 || crash.at_tick.count < first)) first = crash.at_tick.count;
-  return static_cast<std::uint64_t>(
-      std::min(1e18, 1e3 * static_cast<double>(first) * static_cast<double>(experiment.deploy.tick_ms)));
+    if (crash.process == process) add(crash.at_tick.count);
+  if (!experiment.churn || !experiment.churn->processes.contains(process) || trace.steps.empty()) return first;
+  sim::ChurnClock churn(*experiment.churn, experiment.joins, Rng::stream(trace.seed, 2));
+  std::uint64_t tick = churn.next_tick();
+  while (tick != sim::ChurnClock::kNever && in_micros(tick) <= static_cast<double>(trace.steps.back().tick) &&
+         churn.take().process != process)
+    tick = churn.next_tick();
+  add(tick);
+  return first;
 }
 
 // How many steps the run has before this process crashes; 0 if it took none. It may have been idle for long by then.
-std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process, std::uint64_t crash_time) {
+std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process, double crash_time) {
   std::size_t end = 0;
   for (std::size_t at = 0; at < trace.steps.size(); ++at) {
     const world::TraceStep& step = trace.steps[at];
@@ -28,7 +40,7 @@ std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process, 
     end = at + 1;
   }
   while (end > 0 && end < trace.steps.size() && trace.steps[end].process != process &&
-         trace.steps[end].tick < crash_time)
+         static_cast<double>(trace.steps[end].tick) < crash_time)
     ++end;
   return end;
 }
@@ -51,7 +63,12 @@ bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, 
   return has_added;
 }
 
-constexpr std::size_t kJudgedCrashes = 8;  // each costs the run again
+void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohmann::json&)> is_erased) {
+  if (document.contains("faults") && document["faults"].contains("crashes"))
+    std::erase_if(document["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(), is_erased);
+}
+
+}  // namespace
 
 void name_unjudged(std::size_t crashes, VerbResult& result) {
   if (crashes <= kJudgedCrashes) return;
@@ -60,13 +77,6 @@ void name_unjudged(std::size_t crashes, VerbResult& result) {
               fmt::format("outputs of processes that crash were judged only up to crash number {}", kJudgedCrashes));
   add_scope(scope, result);
 }
-
-void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohmann::json&)> is_erased) {
-  if (document.contains("faults") && document["faults"].contains("crashes"))
-    std::erase_if(document["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(), is_erased);
-}
-
-}  // namespace
 
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
@@ -77,9 +87,9 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
     const bool is_byzantine =
         std::ranges::count(experiment.faults.byzantine, ProcessId{process}, &faults::ByzantineFault::process) > 0;
     if (is_byzantine) continue;
-    crashed.emplace(end_of_first_life(trace, process, time_of_first_crash(experiment, process)), process);
-    has_unknown_time |=
-        std::ranges::count(experiment.faults.crashes, ProcessId{process}, &faults::CrashFault::process) == 0;
+    const std::optional<double> time = time_of_first_crash(experiment, trace, ProcessId{process});
+    crashed.emplace(end_of_first_life(trace, process, time.value_or(0)), process);
+    has_unknown_time |= !time;
   }
   crashed.erase(0);
   if (crashed.empty()) return;
@@ -104,8 +114,8 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   }
 }
 
-void simulate_before_crashes(const Experiment& experiment, FunctionRef<VerbResult(const Experiment&)> simulate,
-                             VerbResult& result) {
+void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
+                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
   const ProtocolEntry& entry = find_protocol(experiment);
   if (entry.has_durable || experiment.only_measures) return;
   if (experiment.churn) add_scope({{}, {}, {{"churn", "outputs of processes under churn are not judged"}}}, result);
@@ -120,6 +130,8 @@ void simulate_before_crashes(const Experiment& experiment, FunctionRef<VerbResul
   for (const PropertyInfo& property : entry.properties)
     if (property.kind == PropertyKind::kAlways && is_wanted(experiment, property.name))
       earlier.properties.emplace_back(property.name);
+  verb.runs = static_cast<std::uint64_t>(result.metrics.at("runs"));
+  verb.sample_trace = false;
   for (const auto& [tick, process] : crashed) {
     if (earlier.properties.empty() || exit_status(result) == kExitViolated) return;
     std::erase_if(earlier.faults.crashes, [end = tick](const auto& crash) { return crash.at_tick.count >= end; });
@@ -128,7 +140,7 @@ void simulate_before_crashes(const Experiment& experiment, FunctionRef<VerbResul
     earlier.max_ticks = std::min(experiment.max_ticks, tick - 1);
     // A pause of no length keeps the run going until then.
     earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});
-    VerbResult found = simulate(earlier);
+    VerbResult found = simulate(earlier, verb);
     if (add_broken_safety(experiment, found, process, result)) result.traces = std::move(found.traces);
   }
 }

@@ -3,16 +3,20 @@
 #pragma once
 
 #include "experiment/modules/protocol_entry.hpp"
-#include "support/function_ref.hpp"
 
 namespace parley::cli {
+
+inline constexpr std::size_t kJudgedCrashes = 8;  // each costs the run again
+
+// Adds a limit to the scope if there were more.
+void name_unjudged(std::size_t crashes, VerbResult& result);
 
 // Adds what a real run violates before each such crash. `replay` must not call this again.
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);
 
-// The same for simulated runs, which are made again up to each such crash: to the `max_ticks` that `simulate` gets.
-void simulate_before_crashes(const Experiment& experiment, FunctionRef<VerbResult(const Experiment&)> simulate,
-                             VerbResult& result);
+// The same for simulated runs, which are made again up to each such crash.
+void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
+                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result);
 
 }  // namespace parley::cli

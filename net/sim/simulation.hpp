@@ -96,6 +96,7 @@ class Simulation {
     finish_step(world::EventKind::kInject, self, {self, 0}, effects, nullptr);
   }
   void inject(const Agenda::Plan& plan) { come_or_go(plan); }
+  std::uint64_t awake_at(ProcessId self) const { return options_.awake_at(self, queue_.now()); }
   const Processors& processors() const { return *processors_; }
   std::uint64_t bytes_sent(ProcessId from) const { return transit_.bytes_sent(from); }
   std::uint64_t steps() const { return counters_.steps; }
@@ -261,6 +262,7 @@ class Simulation {
     if (is_watched()) begin({world::EventKind::kCrash, plan.process, {}, {}, {}, {}});
     world::Stepper<P>::crash(local);
     operations_.note_crash(plan.process, queue_.now());
+    if (driver_ != nullptr) driver_->see_crash(plan.process, queue_.now());
     if constexpr (kHasTimers) alarms_.cancel_all(plan.process);
     finish_step(world::EventKind::kCrash, plan.process, {}, no_effects_, nullptr);
     if (processors_ && processors_->abandon_work(plan.process, queue_.now())) transit_.drop_unsent(plan.process);

@@ -34,7 +34,7 @@ class StepWatch {
   bool is_due(std::uint64_t steps) const { return steps >= next_due_; }
 
   void before(std::uint64_t steps, const world::Event<P>& event, const world::LocalState<P>& local) {
-    const bool is_handled = event.kind == world::EventKind::kDeliver || event.kind == world::EventKind::kTimer;
+    const bool is_handled = event.message.has_value() || event.kind == world::EventKind::kTimer;
     if (is_handled && steps >= next_inspection_) invariants_.before(local);
     event_ = event;
   }

@@ -1,6 +1,6 @@
 """Only one process may answer. Without requests, process 0 answers at once and then idles, and process 1 after `delay`."""
 
-from parley import Id, Monitor, Node, Parameter, always, each_process, eventually
+from parley import Id, Monitor, Node, Parameter, always, each_process, each_step, eventually
 from parley.problems import OfferedRequest
 
 
@@ -27,6 +27,7 @@ class Claimant(Node):
     awaits_requests: Parameter[bool] = False
     delay: Parameter[int] = 1
     most: Parameter[int] = 10**6
+    forgets_at: Parameter[int] = -1
     waiting: list[OfferedRequest]
     taken: int
 
@@ -37,7 +38,7 @@ class Claimant(Node):
             self.on_request(self.id, OfferedRequest(1, b""))
 
     def on_request(self, sender: Id, request: OfferedRequest) -> None:
-        self.taken += 1
+        self.taken = 0 if self.taken == self.forgets_at else self.taken + 1
         self.waiting.append(request)
         if len(self.waiting) == 1:
             self.set_timer(self.delay)
@@ -50,3 +51,8 @@ class Claimant(Node):
     def takes_few(self) -> bool:
         """A process takes at most `most` requests."""
         return self.taken <= self.most
+
+    @each_step
+    def counts_up(self, before: "Claimant") -> bool:
+        """The count of requests never falls."""
+        return self.taken >= before.taken

@@ -68,6 +68,18 @@ class Verdicts(RealCase):
             self.result(status, f"up --source {HERE}/claims.py --time-limit 3", claims)
             self.assertEqual(self.verdicts["one_answers"], "violated" if status else "holds")
 
+    def test_churn_that_has_not_come_hides_nothing(self):
+        claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"delay": 20}, "deploy": {"tick_ms": 10}}
+        source = f"--source {HERE}/claims.py"
+        self.result(1, f"up {source} --time-limit 1", claims | {"churn": {"processes": [0], "lifetime": 10**6}})
+        self.result(1, f"replay out/up.trace.jsonl {source} --out replayed")
+
+    def test_a_named_property_that_needs_a_trace_does_not_pass_without(self):
+        raft = {"protocol": "raft", "n": 3, "t": 1, "properties": ["election_safety"], "deploy": {"tick_ms": 2}}
+        for status, words in ((3, ""), (0, "--traces")):
+            self.result(status, f"load {words}", raft | {"load": LOAD | {"seconds": 0.3}})
+            self.assertEqual(self.verdicts["election_safety"], "unknown" if status else "holds")
+
     def test_a_run_that_is_cut_short_is_no_pass(self):
         self.result(3, "up --time-limit 600 --timeout 2", BRACHA)
         self.assertIn("of 600 seconds", self.said)

@@ -59,11 +59,11 @@ class Simulated(RealCase):
         (found,) = self.queue("--saturate --rate 1 --warm-up 0 --seconds 3", 400)["saturation"]
         self.assertTrue(1 <= found["served"] <= 2.5 < found["overloaded"], found)
 
-    def claims(self, status, words="", processes=(0,), crash=None, **parameters):
+    def claims(self, status, words="", processes=(0,), crash=None, others=None, **parameters):
         claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": parameters}
         claims |= simulated(40, 2, processes=processes)
         claims["faults"] = {"crashes": [{"process": 0, "at_tick": crash}] if crash else []}
-        return self.result(status, f"load --source {HERE}/claims.py {words}", claims)
+        return self.result(status, f"load --source {HERE}/claims.py {words}", claims | (others or {}))
 
     def test_a_process_that_crashes_later_is_heard_and_judged_until_then(self):
         metrics = self.claims((0, 3), crash=5000)["metrics"]
@@ -72,6 +72,34 @@ class Simulated(RealCase):
         self.assertEqual(self.verdicts["one_answers"], "violated")
         self.claims(3, processes=(0, 1), crash=50, delay=60)  # it crashes before its first answer
         self.assertEqual(self.verdicts["one_answers"], "holds")
+
+    def test_churn_and_kills_neither_hide_nor_cause_a_violation(self):
+        for lifetime in (100, 10**6):
+            self.claims(1, processes=(0, 1), others={"churn": {"processes": [0], "lifetime": lifetime}})
+        kills = {"tick_ms": 10, "kills": [{"on_output": "OfferedRequest", "after_ms": 1000, "restart_after_ms": 200}]}
+        self.claims(1, processes=(0, 1), others={"deploy": kills})
+        kills["kills"][0]["on_output"] = "PayloadDelivered"
+        self.result((0, 3), "load", BROADCAST | simulated(40, 2) | {"deploy": kills})
+        self.assertEqual({self.verdicts[name] for name in ("integrity", "totality", "validity")}, {"holds"})
+
+    def test_a_crash_loses_the_requests_that_wait_for_their_process(self):
+        faults = {"pauses": [{"process": 0, "from_tick": 100, "until_tick": 300}]}
+        self.assertEqual(self.claims(0, others={"faults": faults})["metrics"]["completed_percent"], 100)
+        faults["crashes"] = [{"process": 0, "at_tick": 250}]
+        self.assertAlmostEqual(self.claims(3, others={"faults": faults})["metrics"]["completed_percent"], 50, delta=15)
+        # Each request takes 100 ms to send, so at most 25 leave before the crash.
+        busy = RELAY | simulated(40, 2, processes=[0], value_bytes=7) | {"processing": {"send": 10}}
+        busy |= {"t": 1, "n": 3, "faults": {"crashes": faults["crashes"]}}
+        self.assertLessEqual(self.result(3, f"load --source {HERE}/relay.py", busy)["metrics"]["operations"], 25)
+
+    def test_the_step_of_a_request_is_judged(self):
+        self.claims(1, "--set 'properties=[\"counts_up\"]'", forgets_at=20)
+
+    def test_a_property_that_relapses_does_not_hold(self):
+        for status, stays in ((3, False), (0, True)):
+            flap = {"protocol": "flap", "n": 1, "t": 0, "parameters": {"stays": stays}} | simulated(40, 3)
+            self.result(status, f"load --source {HERE}/flap.py", flap)
+            self.assertEqual(self.verdicts["settled"], "unknown" if status else "holds")
 
     def test_invariants_and_liveness_are_judged(self):
         for words in ("", "--set 'properties=[\"takes_few\"]'"):

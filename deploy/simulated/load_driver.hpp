@@ -1,0 +1,133 @@
+// What every simulated load has: the kills that outputs trigger, and how busy the servers were. Times are nanoseconds.
+#pragma once
+
+#include <cmath>
+#include <map>
+
+#include "deploy/simulated/loaded_simulation.hpp"
+#include "experiment/engines/instance.hpp"
+#include "net/sim/simulation.hpp"
+
+namespace parley::cli::hosts {
+
+using LoadedStore = faults::Mixed<Erased>;
+
+class LoadDriver : public sim::Driver<LoadedStore> {
+ public:
+  LoadDriver(const Experiment& store, const LoadedStore::Config& config, const sim::Options& options,
+             const LoadPlan& plan)
+      : simulation_(config, options),
+        servers_(store.n),
+        processes_(process_count(config)),
+        most_steps_(plan.repeats_real_run ? plan.load.max_steps : UINT64_MAX),
+        nanos_per_part_(static_cast<double>(store.deploy.tick_ms)),
+        armed_kills_(store.deploy.kills),
+        trusted_(config.honest.table().facts.has_durable ? ProcessSet() : options.correct) {
+    for (const faults::CrashFault& crash : config.plan.crashes) trusted_.erase(crash.process);
+  }
+
+  LoadedRun run() {
+    LoadedRun result{.run = simulation_.run(*this)};
+    result.crashed = crashed_;
+    if (is_measured()) result.figures = figures();
+    result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;
+    result.judged.bits = ~(simulation_.monitor().unpromised() | simulation_.monitor().untestable()).bits;
+    for (const Kill& kill : armed_kills_) result.missed_kills.push_back(kill.on_output);
+    for (const auto& [time, plan] : planned_)
+      if (plan.first.kind == sim::Agenda::Kind::kCrash) result.missed_kills.push_back(plan.second);
+    // Work counts when it is queued, so it can exceed the time.
+    const auto rate = [&](std::uint64_t amount) {
+      return static_cast<double>(amount) / static_cast<double>(now_ - begin_ + 1);
+    };
+    for (ProcessId id{0}; const Spent& before : spent_before_) {
+      const Spent after = spent_by(id);
+      result.busy_cores += rate(after.cpu - before.cpu);
+      if (++id.value > servers_) continue;
+      result.cpu_share = std::clamp(rate(after.cpu - before.cpu), result.cpu_share, 1.0);
+      result.disk_share = std::clamp(rate(after.disk - before.disk), result.disk_share, 1.0);
+      result.bytes_per_second =
+          std::max(result.bytes_per_second, 1e9 / nanos_per_part_ * rate(after.bytes - before.bytes));
+    }
+    return result;
+  }
+
+  void hear(ProcessId self, const LoadedStore::Output& output, std::uint64_t time) final {
+    if (self.value < servers_) plan_kills(self, output, nanos_of(time));
+    observe(self, output, nanos_of(time));
+  }
+
+  void see_crash(ProcessId self, std::uint64_t now) final {
+    if (trusted_.contains(self)) crashed_.insert(self);
+    forget(self, nanos_of(now));
+  }
+
+  std::uint64_t act(std::uint64_t now) final {
+    if (!is_measured()) now_ = now;
+    while (!planned_.empty() && planned_.begin()->first <= nanos_of(now))
+      simulation_.inject(planned_.extract(planned_.begin()).mapped().first);
+    if (has_begun() && spent_before_.empty()) {
+      begin_ = now;
+      for (ProcessId id{0}; id.value < processes_; ++id.value) spent_before_.push_back(spent_by(id));
+    }
+    double wake = ask(nanos_of(now));
+    if (!planned_.empty()) wake = std::min(wake, planned_.begin()->first);
+    return static_cast<std::uint64_t>(std::ceil(wake / nanos_per_part_));
+  }
+
+  bool is_done() const final {
+    return (is_measured() && !awaits_properties()) || simulation_.steps() > most_steps_ || !crashed_.empty();
+  }
+  const std::uint32_t& progress() const { return simulation_.progress(); }
+
+ protected:
+  virtual void observe(ProcessId self, const LoadedStore::Output& output, double time) = 0;
+  virtual void forget(ProcessId /*crashed*/, double /*now*/) {}
+  // Makes the requests that are due, and returns when it must be called again at the latest.
+  virtual double ask(double now) = 0;
+  virtual bool has_begun() const = 0;
+  virtual bool is_measured() const = 0;
+  virtual bool awaits_properties() const { return false; }
+  virtual LoadFigures figures() const = 0;
+
+  double nanos_of(std::uint64_t time) const { return static_cast<double>(time) * nanos_per_part_; }
+
+  sim::Simulation<LoadedStore> simulation_;
+  std::uint32_t servers_;
+  std::uint32_t processes_;
+
+ private:
+  struct Spent {
+    std::uint64_t cpu = 0;
+    std::uint64_t disk = 0;
+    std::uint64_t bytes = 0;
+  };
+
+  Spent spent_by(ProcessId server) const {
+    const sim::Processors& processors = simulation_.processors();
+    return {processors.time_working(server), processors.time_syncing(server), simulation_.bytes_sent(server)};
+  }
+
+  void plan_kills(ProcessId server, const LoadedStore::Output& output, double time) {
+    std::erase_if(armed_kills_, [&](const Kill& kill) {
+      if (!to_text(output).starts_with(kill.on_output)) return false;
+      const auto plan = [&](std::uint64_t after_ms, sim::Agenda::Kind kind) {
+        planned_.insert({time + 1e6 * static_cast<double>(after_ms), {{0, server, kind}, kill.on_output}});
+      };
+      plan(kill.after_ms, sim::Agenda::Kind::kCrash);
+      if (kill.restart_after_ms) plan(kill.after_ms + *kill.restart_after_ms, sim::Agenda::Kind::kRestart);
+      return true;
+    });
+  }
+
+  std::uint64_t most_steps_;
+  double nanos_per_part_;  // a tick has as many parts as a millisecond has nanoseconds
+  std::vector<Kill> armed_kills_;
+  std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
+  ProcessSet trusted_;  // the monitor expects them never to crash, so the run ends if one does
+  ProcessSet crashed_;
+  std::uint64_t now_ = 0;
+  std::uint64_t begin_ = 0;  // of the load
+  std::vector<Spent> spent_before_;
+};
+
+}  // namespace parley::cli::hosts
