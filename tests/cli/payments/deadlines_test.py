@@ -1,5 +1,6 @@
 """The deadlines of BOLTs 2 and 4, and the faults that excuse a forced close or are refused."""
 
+import csv
 import unittest
 
 from payment_case import PaymentCase, channel, payment
@@ -48,7 +49,8 @@ class Deadlines(PaymentCase):
         run = {"channels": [channel(0, 1, slots=1), channel(1, 2)], "upfront_percent": 50, "tables": True}
         run["schedule"] = [payment(0, 2, 9, 10 * at) for at in range(100)]
         paid = self.simulate(top, **run)["upfront_fee"] * 100
-        nodes = list(csv.DictReader((self.folder / "out/nodes.csv").read_text().splitlines()))
+        rows = csv.DictReader((self.folder / "out/nodes.csv").read_text().splitlines())
+        nodes = sorted(rows, key=lambda row: row["node"])
         self.assertGreater(int(nodes[1]["failed"]), 0)
         self.assertAlmostEqual(int(nodes[1]["upfront_income"]), paid)
         self.assertEqual(sum(int(node["balance"]) for node in nodes), 40_000)
