@@ -147,6 +147,14 @@ THEFTS = [
             ),
         ),
     ),
+    Bug(
+        "lightning_routed",
+        "withdrawn_offer",
+        9,
+        "https://github.com/lightning/bolts/blob/master/02-peer-protocol.md",
+        "no_honest_loss",
+        (Edit("channel.cpp", "htlc->id.arc != link.arc", "(!BUG && htlc->id.arc != link.arc)"),),
+    ),
 ]
 
 

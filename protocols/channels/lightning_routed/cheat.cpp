@@ -3,7 +3,7 @@
 // in that channel, and otherwise leaves the closing to its peer. Beyond that it picks moves at random. It keeps its
 // transactions back, outbids the others, or publishes any commitment that it was ever given. Its honest handlers then
 // take what they can of that commitment, and it tries every preimage that it has seen. It also fails an HTLC that it
-// will claim on the chain, offers more than it has, and makes bursts of tiny payments.
+// will claim on the chain, offers more than it has, signs what the rules forbid, and makes bursts of tiny payments.
 #include "protocols/channels/lightning_routed/handlers.hpp"
 
 namespace parley::lightning_routed {
@@ -70,7 +70,12 @@ void overdraw(Effects<Protocol>& effects, Context<Protocol>& context) {
     if (offer == nullptr || signature == nullptr) continue;
     Commitment commitment = signature->commitment.statement();
     const auto htlc = std::ranges::find(commitment.htlcs, offer->htlc.statement().id, &Htlc::id);
-    if (htlc == commitment.htlcs.end() || context.choose(8) != 1) continue;
+    if (htlc == commitment.htlcs.end() || context.choose(4) != 1) continue;
+    if (context.choose(2) == 1) {  // or it shortens the HTLC in the commitment alone
+      htlc->expiry = 1;
+      signature->commitment = context.sign(commitment);
+      continue;
+    }
     Msat& balance = commitment.balances[side_of(htlc->id.arc)];
     htlc->amount += std::exchange(balance, UINT64_MAX) + 1;
     offer->htlc = context.sign(*htlc);
@@ -104,6 +109,30 @@ void claim_settled(const Config& config, const Channel& channel, std::uint32_t n
     for (const Change& change : channel.ours)
       if (const auto* fulfil = std::get_if<network::Fulfil>(&change); fulfil != nullptr && opens(*fulfil, output))
         submit.transactions.push_back({number, Spend{index, *fulfil}, config.chain.fee + 2});
+}
+
+// Once an HTLC of its own is irrevocable, it fails that itself, and signs for the change.
+// Its honest handlers know nothing of that, so they will give the channel up.
+void withdraw_offer(const Config& config, const State& state, const Effects<Protocol>& effects,
+                    Context<Protocol>& context) {
+  const auto is_revocation = [](const Effect<Protocol>& effect) {
+    const auto* send = std::get_if<Send<Protocol>>(&effect);
+    return send != nullptr && std::holds_alternative<RevokeAndAck>(send->message);
+  };
+  const auto revocation = std::ranges::find_if(effects, is_revocation);
+  if (revocation == effects.end()) return;
+  const std::uint32_t number = std::get<RevokeAndAck>(std::get<Send<Protocol>>(*revocation).message).channel;
+  const ArcId arc = *arc_from(config, number, context.self());
+  const auto& offered = std::get<Node>(state.disk.role).router.offered;
+  const auto own = std::ranges::find(offered, arc, [](const auto& entry) { return entry.first.arc; });
+  if (own == offered.end() || context.choose(16) != 1) return;
+  State copy = state;
+  Step step{config, copy, context};
+  const Link link{step, arc};
+  const network::Fail fail{context.sign(network::Release{own->first}), {arc, network::Reason::kHeld}};
+  lightning::make_change(link, Change(fail));
+  lightning::sign_changes(link);
+  for (Send<Protocol>& send : step.sends) context.send(send.to, std::move(send.message));
 }
 
 void close_if_gained(const Config& config, ArcId arc, const Channel& channel, Submit& submit) {
@@ -172,6 +201,7 @@ void Cheat::rewrite(const Config& config, const State& state, Effects<Protocol>&
   });
   if (lie) context.send(lie->to, std::move(lie->message));
   overdraw(effects, context);
+  withdraw_offer(config, state, effects, context);
   bool has_seen_block = false;
   for (Effect<Protocol>& effect : effects) {
     auto* send = std::get_if<Send<Protocol>>(&effect);
