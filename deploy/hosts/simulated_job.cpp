@@ -108,22 +108,29 @@ void add_property_verdicts(const Experiment& store, const LoadedRun& loaded, Ver
 }
 
 void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
-  world::Scope scope;
+  world::Scope scope = scope_of(result);
+  if (loaded.missed_kills.size() < store.deploy.kills.size() &&
+      std::erase_if(scope.off, [](const world::Scope::Item& off) { return off.name == "crashes"; }) > 0) {
+    result.details.erase("scope");
+    scope.fault("crashes", true, "the planned crashes", "");
+  }
   scope.limit("invariants", (loaded.judged.bits & loaded.sampled.bits) != 0,
               "invariants at only some steps, unless `properties` names them");
   scope.limit("settling", has_settling(find_protocol(store).properties, loaded.judged),
               "\"eventually always\" is checked only at the end of a run");
-  if (!scope.limits.empty()) add_scope(scope, result);
-  name_unjudged(loaded.crashed.size(), result);
+  if (!scope.limits.empty() || !scope.on.empty()) add_scope(scope, result);
+  name_unjudged(loaded.crashed, result);
 }
 
-// The store's clients open their sessions first, so a fault may be over before anything is measured.
+// A store's clients open their sessions first, so a fault may be over before anything is measured.
 void note_early_faults(const Experiment& store, const LoadFigures& found, VerbResult& result) {
-  FinishedRun planned{.files = {}, .seconds = found.to, .has_generators = true};
-  for (const faults::CrashFault& crash : store.faults.crashes)
-    planned.faults.push_back(
-        {"crash", crash.process.value,
-         static_cast<double>(crash.at_tick.count) * static_cast<double>(store.deploy.tick_ms) / 1000});
+  FinishedRun planned{.files = {}, .seconds = found.to, .has_generators = is_store(store)};
+  const auto add = [&](const char* kind, ProcessId process, Ticks tick) {
+    const double seconds = static_cast<double>(tick.count) * static_cast<double>(store.deploy.tick_ms) / 1000;
+    if (seconds <= found.to) planned.faults.push_back({kind, process.value, seconds});
+  };
+  for (const faults::CrashFault& crash : store.faults.crashes) add("crash", crash.process, crash.at_tick);
+  for (const faults::PauseFault& pause : store.faults.pauses) add("pause", pause.process, pause.from_tick);
   note_unmeasured_faults(store, planned, found.from, found.to - found.from, result);
 }
 
@@ -192,7 +199,7 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   result.metrics["overloaded"] = job.load->rate > 0 && (found.is_overloaded || !found.has_answers()) ? 1 : 0;
   if (job.offer) add_failed(found.failed, result);
   if (!found.has_answers()) return result;
-  if (!job.offer && has_timed_faults(store)) note_early_faults(store, found, result);
+  if (has_timed_faults(store)) note_early_faults(store, found, result);
   if (job.offer) {  // it lasts as long as a real run, and seeks no steady state
     for (const char* name : {"steady", "uncertainty_percent"}) result.metrics.erase(name);
     add_repeated(found.repeated, result);

@@ -22,13 +22,16 @@ class LoadDriver : public sim::Driver<LoadedStore> {
         most_steps_(plan.repeats_real_run ? plan.load.max_steps : UINT64_MAX),
         nanos_per_part_(static_cast<double>(store.deploy.tick_ms)),
         armed_kills_(store.deploy.kills),
-        trusted_(config.honest.table().facts.has_durable ? ProcessSet() : options.correct) {
+        is_durable_(config.honest.table().facts.has_durable),
+        trusted_(options.correct) {
     for (const faults::CrashFault& crash : config.plan.crashes) trusted_.erase(crash.process);
+    config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
+    if (store.churn && store.churn->downtime) returning_ = store.churn->processes;
   }
 
   LoadedRun run() {
     LoadedRun result{.run = simulation_.run(*this)};
-    result.crashed = crashed_;
+    result.surprises = surprises_;
     if (is_measured()) result.figures = figures();
     result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;
     result.judged.bits = ~(simulation_.monitor().unpromised() | simulation_.monitor().untestable()).bits;
@@ -57,13 +60,18 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   void see_crash(ProcessId self, std::uint64_t now) final {
-    if (trusted_.contains(self)) crashed_.insert(self);
+    const auto is_restart = [&](const auto& due) {
+      return due.second.first.process == self && due.second.first.kind == sim::Agenda::Kind::kRestart;
+    };
+    const bool returns = returning_.contains(self) || std::ranges::any_of(planned_, is_restart);
+    if (trusted_.contains(self) && !(is_durable_ && returns))
+      surprises_.push_back({self, Ticks{1}, returns ? std::optional(Ticks{2}) : std::nullopt});
     forget(self, nanos_of(now));
   }
 
   std::uint64_t act(std::uint64_t now) final {
     if (!is_measured()) now_ = now;
-    while (!planned_.empty() && planned_.begin()->first <= nanos_of(now))
+    while (surprises_.empty() && !planned_.empty() && planned_.begin()->first <= nanos_of(now))
       simulation_.inject(planned_.extract(planned_.begin()).mapped().first);
     if (has_begun() && spent_before_.empty()) {
       begin_ = now;
@@ -75,7 +83,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   bool is_done() const final {
-    return (is_measured() && !awaits_properties()) || simulation_.steps() > most_steps_ || !crashed_.empty();
+    return (is_measured() && !awaits_properties()) || simulation_.steps() > most_steps_ || !surprises_.empty();
   }
   const std::uint32_t& progress() const { return simulation_.progress(); }
 
@@ -123,8 +131,10 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   double nanos_per_part_;  // a tick has as many parts as a millisecond has nanoseconds
   std::vector<Kill> armed_kills_;
   std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
-  ProcessSet trusted_;  // the monitor expects them never to crash, so the run ends if one does
-  ProcessSet crashed_;
+  bool is_durable_;
+  ProcessSet trusted_;    // the monitor expects them never to crash, so the run ends if one does
+  ProcessSet returning_;  // after churn
+  std::vector<faults::CrashFault> surprises_;
   std::uint64_t now_ = 0;
   std::uint64_t begin_ = 0;  // of the load
   std::vector<Spent> spent_before_;

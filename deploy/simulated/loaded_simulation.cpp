@@ -207,26 +207,35 @@ PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan
   return judged;
 }
 
-// The monitor expects only the processes of `crashing` to crash.
-LoadedRun run_expecting(const ProcessSet& crashing, const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
+// The plan as the monitor is told it: the crashes that were `seen`, and the others only if it `expects_all`.
+faults::FaultPlan expected_faults(faults::FaultPlan plan, std::span<const faults::CrashFault> seen, bool expects_all) {
+  const auto has = [](const auto& crashes, ProcessId process) {
+    return std::ranges::count(crashes, process, &faults::CrashFault::process) > 0;
+  };
+  if (!expects_all) {
+    std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) { return !has(seen, crash.process); });
+    plan.churned = {};
+  }
+  for (const faults::CrashFault& crash : seen) {
+    if (crash.restart_at_tick || !has(plan.crashes, crash.process)) plan.crashes.push_back(crash);
+    plan.churned.erase(crash.process);
+  }
+  return plan;
+}
+
+LoadedRun run_expecting(faults::FaultPlan expected, const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
   faults::ActsByStrategy acts;
   faults::MixedConfig<Erased> config = mixed_config<Erased>(store);
   config.acts = &acts;
-  std::erase_if(config.plan.crashes, [&](const auto& crash) { return !crashing.contains(crash.process); });
-  store.faults.churned.for_each([&](ProcessId process) {
-    if (!crashing.contains(process)) config.plan.churned.erase(process);
-  });
+  config.plan.crashes = std::move(expected.crashes);
+  config.plan.churned = std::move(expected.churned);
   const ProtocolFacts& facts = config.honest.table().facts;
   sim::Options options = environment_of(store);
   options.seed = seed;
   options.stop = &stop;
   options.max_ticks = sim::kNoLimit;
   options.correct = LoadedStore::correct(config);
-  crashing.for_each([&](ProcessId process) {  // deploy/kills is no part of the plan
-    if (!facts.has_durable && std::ranges::count(config.plan.crashes, process, &faults::CrashFault::process) == 0)
-      options.correct.erase(process);
-  });
   options.judged = judged_under_load(store, plan, facts);
   options.inspections = inspections_of(store, process_count(config), true);
   if (!options.processing) options.processing.emplace();
@@ -257,21 +266,18 @@ LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::
 // trusts everybody, and begins again whenever a trusted process crashes. Only its monitor differs each time.
 LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
-  ProcessSet planned = store.faults.churned;
-  for (const faults::CrashFault& crash : store.faults.crashes) planned.insert(crash.process);
   const bool judges_until_crashes = !plan.repeats_real_run && !find_protocol(store).has_durable;
-  for (ProcessSet crashed;;) {
-    ProcessSet crashing = crashed;
-    if (!judges_until_crashes || crashed.size() >= kJudgedCrashes)
-      planned.for_each([&](ProcessId process) { crashing.insert(process); });
-    LoadedRun result = run_expecting(crashing, store, plan, seed, stop);
-    const bool is_whole = result.crashed.empty();
-    if (!is_whole && !result.run.broken.empty()) result.run.ending = sim::Ending::kViolation;
+  for (std::vector<faults::CrashFault> seen;;) {
+    const bool expects_all = !judges_until_crashes || seen.size() >= kJudgedCrashes;
+    const faults::FaultPlan expected = expected_faults(store.faults, seen, expects_all);
+    LoadedRun result = run_expecting(expected, store, plan, seed, stop);
+    const bool is_whole = result.surprises.empty();
+    if (!is_whole && (result.run.broken.bits & result.judged.bits) != 0) result.run.ending = sim::Ending::kViolation;
     if (is_whole || result.run.ending == sim::Ending::kViolation || stop) {
-      result.crashed = judges_until_crashes ? crashing : ProcessSet();
+      if (judges_until_crashes) result.crashed = expected.crashes.size() + expected.churned.size();
       return result;
     }
-    result.crashed.for_each([&](ProcessId process) { crashed.insert(process); });
+    seen.insert(seen.end(), result.surprises.begin(), result.surprises.end());
   }
 }
 

@@ -15,7 +15,9 @@ struct LoadedRun {
   PropertySet judged = {};                     // the properties that such a run can test
   PropertySet sampled = {};                    // those that were checked at only some steps
   std::vector<std::string> missed_kills = {};  // their outputs
-  ProcessSet crashed = {};                     // the correct processes that did, and keep nothing
+  // Crashes that the monitor did not expect, and that ended the run. Their ticks mean nothing.
+  std::vector<faults::CrashFault> surprises = {};
+  std::size_t crashed = 0;  // processes that keep nothing
   // Under load, of the server with the most.
   double cpu_share = 0;
   double disk_share = 0;

@@ -81,6 +81,8 @@ void name_unjudged(std::size_t crashes, VerbResult& result) {
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
   if (trace.engine != "node") return;
+  if (experiment.churn && !find_protocol(experiment).has_durable)
+    add_scope({{}, {}, {{"churn", "what a process has output counts only until it first leaves"}}}, result);
   std::multimap<std::size_t, std::uint32_t, std::greater<>> crashed;
   bool has_unknown_time = false;
   for (const std::uint32_t process : trace.faulty) {

@@ -82,6 +82,22 @@ class Simulated(RealCase):
         self.result((0, 3), "load", BROADCAST | simulated(40, 2) | {"deploy": kills})
         self.assertEqual({self.verdicts[name] for name in ("integrity", "totality", "validity")}, {"holds"})
 
+    def test_a_uniform_monitor_keeps_a_process_that_stops_for_good(self):
+        kill = {"on_output": "Decided", "after_ms": 600}
+        for faults, stops in (
+            ({"deploy": {"tick_ms": 10, "kills": [kill]}}, True),
+            ({"churn": {"processes": [0], "lifetime": 60}}, True),
+            ({"deploy": {"tick_ms": 10, "kills": [kill | {"restart_after_ms": 0}]}}, False),
+        ):
+            for differ in (False, True):
+                uniform = {"protocol": "uniform", "n": 3, "t": 1, "parameters": {"differ": differ}}
+                uniform |= simulated(40, 2, processes=[1, 2]) | faults
+                self.result(1 if differ and stops else 0, f"load --source {HERE}/uniform.py", uniform)
+
+    def test_a_property_that_is_not_named_does_not_end_the_run(self):
+        self.claims(1, "--set 'properties=[\"takes_few\"]'", processes=(0, 1), crash=50, most=30)
+        self.assertEqual(self.verdicts["takes_few"], "violated")
+
     def test_a_crash_loses_the_requests_that_wait_for_their_process(self):
         faults = {"pauses": [{"process": 0, "from_tick": 100, "until_tick": 300}]}
         self.assertEqual(self.claims(0, others={"faults": faults})["metrics"]["completed_percent"], 100)
