@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "deploy/cluster/cluster_folder.hpp"
+#include "experiment/engines/kill_outputs.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/node/cue.hpp"
 #include "experiment/node/process_groups.hpp"
@@ -231,7 +232,7 @@ void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
   if (processes_[id].expected_down || std::ranges::any_of(due_, is_its_kill)) return;  // a second would hit nothing
   for (std::size_t index = 0; index < kill_armed_.size(); ++index) {
     const Kill& kill = experiment_.deploy.kills[index];
-    if (!kill_armed_[index] || !text.starts_with(kill.on_output)) continue;
+    if (!kill_armed_[index] || !waits_for(kill, text)) continue;
     kill_armed_[index] = false;
     const KillTrigger trigger{index, id, Clock::now()};
     return options_.share ? triggers_.push_back(trigger) : plan_kill(trigger);

@@ -109,13 +109,14 @@ void add_property_verdicts(const Experiment& store, const LoadedRun& loaded, Ver
 
 void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
   world::Scope scope = scope_of(result);
-  if (loaded.missed_kills.size() < store.deploy.kills.size() &&
+  if (!loaded.kills.empty() &&
       std::erase_if(scope.off, [](const world::Scope::Item& off) { return off.name == "crashes"; }) > 0) {
     result.details.erase("scope");
     scope.fault("crashes", true, "the planned crashes", "");
   }
   scope.limit("invariants", (loaded.judged.bits & loaded.sampled.bits) != 0,
               "invariants at only some steps, unless `properties` names them");
+  scope.limit("joins", !store.joins.empty(), "what is sent to a process before it joins is lost; real links keep it");
   scope.limit("settling", has_settling(find_protocol(store).properties, loaded.judged),
               "\"eventually always\" is checked only at the end of a run");
   if (!scope.limits.empty() || !scope.on.empty()) add_scope(scope, result);
@@ -123,8 +124,9 @@ void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& re
 }
 
 // A store's clients open their sessions first, so a fault may be over before anything is measured.
-void note_early_faults(const Experiment& store, const LoadFigures& found, VerbResult& result) {
-  FinishedRun planned{.files = {}, .seconds = found.to, .has_generators = is_store(store)};
+void note_early_faults(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
+  const LoadFigures& found = loaded.figures;
+  FinishedRun planned{.files = {}, .seconds = found.to, .faults = loaded.kills, .has_generators = is_store(store)};
   const auto add = [&](const char* kind, ProcessId process, Ticks tick) {
     const double seconds = static_cast<double>(tick.count) * static_cast<double>(store.deploy.tick_ms) / 1000;
     if (seconds <= found.to) planned.faults.push_back({kind, process.value, seconds});
@@ -199,7 +201,7 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   result.metrics["overloaded"] = job.load->rate > 0 && (found.is_overloaded || !found.has_answers()) ? 1 : 0;
   if (job.offer) add_failed(found.failed, result);
   if (!found.has_answers()) return result;
-  if (has_timed_faults(store)) note_early_faults(store, found, result);
+  if (has_timed_faults(store)) note_early_faults(store, run, result);
   if (job.offer) {  // it lasts as long as a real run, and seeks no steady state
     for (const char* name : {"steady", "uncertainty_percent"}) result.metrics.erase(name);
     add_repeated(found.repeated, result);

@@ -6,6 +6,7 @@
 
 #include "deploy/simulated/loaded_simulation.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/kill_outputs.hpp"
 #include "net/sim/simulation.hpp"
 
 namespace parley::cli::hosts {
@@ -24,14 +25,18 @@ class LoadDriver : public sim::Driver<LoadedStore> {
         armed_kills_(store.deploy.kills),
         is_durable_(config.honest.table().facts.has_durable),
         trusted_(options.correct) {
-    for (const faults::CrashFault& crash : config.plan.crashes) trusted_.erase(crash.process);
+    for (const faults::CrashFault& crash : config.plan.crashes)
+      if (!is_durable_ || !crash.restart_at_tick) trusted_.erase(crash.process);
     config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
     if (store.churn && store.churn->downtime) returning_ = store.churn->processes;
+    for (const faults::CrashFault& crash : store.faults.crashes)
+      if (crash.restart_at_tick) returning_.insert(crash.process);
   }
 
   LoadedRun run() {
     LoadedRun result{.run = simulation_.run(*this)};
     result.surprises = surprises_;
+    result.kills = kills_;
     if (is_measured()) result.figures = figures();
     result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;
     result.judged.bits = ~(simulation_.monitor().unpromised() | simulation_.monitor().untestable()).bits;
@@ -55,15 +60,12 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   void hear(ProcessId self, const LoadedStore::Output& output, std::uint64_t time) final {
-    if (self.value < servers_) plan_kills(self, output, nanos_of(time));
+    if (self.value < servers_) plan_kill(self, output, nanos_of(time));
     observe(self, output, nanos_of(time));
   }
 
   void see_crash(ProcessId self, std::uint64_t now) final {
-    const auto is_restart = [&](const auto& due) {
-      return due.second.first.process == self && due.second.first.kind == sim::Agenda::Kind::kRestart;
-    };
-    const bool returns = returning_.contains(self) || std::ranges::any_of(planned_, is_restart);
+    const bool returns = is_killing_ ? is_planned(self, sim::Agenda::Kind::kRestart) : returning_.contains(self);
     if (trusted_.contains(self) && !(is_durable_ && returns))
       surprises_.push_back({self, Ticks{1}, returns ? std::optional(Ticks{2}) : std::nullopt});
     forget(self, nanos_of(now));
@@ -72,7 +74,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   std::uint64_t act(std::uint64_t now) final {
     if (!is_measured()) now_ = now;
     while (surprises_.empty() && !planned_.empty() && planned_.begin()->first <= nanos_of(now))
-      simulation_.inject(planned_.extract(planned_.begin()).mapped().first);
+      carry_out(planned_.extract(planned_.begin()).mapped().first, nanos_of(now));
     if (has_begun() && spent_before_.empty()) {
       begin_ = now;
       for (ProcessId id{0}; id.value < processes_; ++id.value) spent_before_.push_back(spent_by(id));
@@ -115,16 +117,31 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     return {processors.time_working(server), processors.time_syncing(server), simulation_.bytes_sent(server)};
   }
 
-  void plan_kills(ProcessId server, const LoadedStore::Output& output, double time) {
-    std::erase_if(armed_kills_, [&](const Kill& kill) {
-      if (!to_text(output).starts_with(kill.on_output)) return false;
-      const auto plan = [&](std::uint64_t after_ms, sim::Agenda::Kind kind) {
-        planned_.insert({time + 1e6 * static_cast<double>(after_ms), {{0, server, kind}, kill.on_output}});
-      };
-      plan(kill.after_ms, sim::Agenda::Kind::kCrash);
-      if (kill.restart_after_ms) plan(kill.after_ms + *kill.restart_after_ms, sim::Agenda::Kind::kRestart);
-      return true;
+  bool is_planned(ProcessId process, sim::Agenda::Kind kind) const {
+    return std::ranges::any_of(planned_, [&](const auto& due) {
+      return due.second.first.process == process && due.second.first.kind == kind;
     });
+  }
+
+  // As on real nodes, an output triggers one kill, and none if its process awaits one.
+  void plan_kill(ProcessId server, const LoadedStore::Output& output, double time) {
+    if (armed_kills_.empty() || is_planned(server, sim::Agenda::Kind::kCrash)) return;
+    const std::string text = to_text(output);
+    const auto kill = std::ranges::find_if(armed_kills_, [&](const Kill& one) { return waits_for(one, text); });
+    if (kill == armed_kills_.end()) return;
+    const auto plan = [&](std::uint64_t after_ms, sim::Agenda::Kind kind) {
+      planned_.insert({time + 1e6 * static_cast<double>(after_ms), {{0, server, kind}, kill->on_output}});
+    };
+    plan(kill->after_ms, sim::Agenda::Kind::kCrash);
+    if (kill->restart_after_ms) plan(kill->after_ms + *kill->restart_after_ms, sim::Agenda::Kind::kRestart);
+    armed_kills_.erase(kill);
+  }
+
+  void carry_out(const sim::Agenda::Plan& plan, double now) {
+    is_killing_ = plan.kind == sim::Agenda::Kind::kCrash;
+    if (is_killing_) kills_.push_back({"crash", plan.process.value, now / 1e9});
+    simulation_.inject(plan);
+    is_killing_ = false;
   }
 
   std::uint64_t most_steps_;
@@ -133,7 +150,9 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
   bool is_durable_;
   ProcessSet trusted_;    // the monitor expects them never to crash, so the run ends if one does
-  ProcessSet returning_;  // after churn
+  ProcessSet returning_;  // after churn or a planned crash
+  bool is_killing_ = false;
+  std::vector<TimedEvent> kills_;
   std::vector<faults::CrashFault> surprises_;
   std::uint64_t now_ = 0;
   std::uint64_t begin_ = 0;  // of the load

@@ -209,15 +209,17 @@ PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan
 
 // The plan as the monitor is told it: the crashes that were `seen`, and the others only if it `expects_all`.
 faults::FaultPlan expected_faults(faults::FaultPlan plan, std::span<const faults::CrashFault> seen, bool expects_all) {
-  const auto has = [](const auto& crashes, ProcessId process) {
-    return std::ranges::count(crashes, process, &faults::CrashFault::process) > 0;
-  };
   if (!expects_all) {
-    std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) { return !has(seen, crash.process); });
+    std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) {
+      return std::ranges::count(seen, crash.process, &faults::CrashFault::process) == 0;
+    });
     plan.churned = {};
   }
   for (const faults::CrashFault& crash : seen) {
-    if (crash.restart_at_tick || !has(plan.crashes, crash.process)) plan.crashes.push_back(crash);
+    const auto is_alike = [&](const faults::CrashFault& known) {
+      return known.process == crash.process && known.restart_at_tick.has_value() == crash.restart_at_tick.has_value();
+    };
+    if (std::ranges::none_of(plan.crashes, is_alike)) plan.crashes.push_back(crash);
     plan.churned.erase(crash.process);
   }
   return plan;

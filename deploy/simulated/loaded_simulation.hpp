@@ -15,6 +15,7 @@ struct LoadedRun {
   PropertySet judged = {};                     // the properties that such a run can test
   PropertySet sampled = {};                    // those that were checked at only some steps
   std::vector<std::string> missed_kills = {};  // their outputs
+  std::vector<TimedEvent> kills = {};
   // Crashes that the monitor did not expect, and that ended the run. Their ticks mean nothing.
   std::vector<faults::CrashFault> surprises = {};
   std::size_t crashed = 0;  // processes that keep nothing

@@ -1,6 +1,7 @@
 #include "experiment/engines/kill_outputs.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -16,6 +17,13 @@ void check_kills(const Experiment& experiment, const std::vector<std::string_vie
     document.require("deploy").require("kills").elements().at(at).fail_at(
         "on_output", fmt::format("expected {}, found {}", fmt::join(names, " or "), wanted));
   }
+}
+
+bool waits_for(const Kill& kill, std::string_view output) {
+  if (!output.starts_with(kill.on_output)) return false;
+  const auto is_in_name = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '_'; };
+  const std::size_t end = kill.on_output.size();
+  return end == 0 || end == output.size() || !std::ranges::all_of(output.substr(0, end + 1), is_in_name);
 }
 
 }  // namespace parley::cli

@@ -94,6 +94,12 @@ class Simulated(RealCase):
                 uniform |= simulated(40, 2, processes=[1, 2]) | faults
                 self.result(1 if differ and stops else 0, f"load --source {HERE}/uniform.py", uniform)
 
+    def test_each_kill_takes_an_output_of_its_own(self):
+        for leaders, status in ((1, 0), (2, 3)):
+            kills = [{"on_output": "LeaderElected", "after_ms": 1500}] * leaders
+            raft = {"protocol": "raft", "n": 3, "t": 1, "deploy": {"tick_ms": 2, "kills": kills}}
+            self.result(status, "load", raft | {"load": {"rate": 20, "warm_up": 0, "seconds": 8, "simulated": True}})
+
     def test_a_property_that_is_not_named_does_not_end_the_run(self):
         self.claims(1, "--set 'properties=[\"takes_few\"]'", processes=(0, 1), crash=50, most=30)
         self.assertEqual(self.verdicts["takes_few"], "violated")
