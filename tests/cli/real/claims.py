@@ -1,6 +1,15 @@
-"""Only one process may answer. Without requests, process 0 answers at once and then idles, and process 1 after `delay`."""
+"""Only one process may answer. Without requests, process 0 answers at once, and process 1 after `delay`."""
 
-from parley import Id, Monitor, Node, Parameter, always, each_process, each_step, eventually
+from parley import (
+    Id,
+    Monitor,
+    Node,
+    Parameter,
+    always,
+    each_process,
+    each_step,
+    eventually,
+)
 from parley.problems import OfferedRequest
 
 
