@@ -13,7 +13,9 @@ use tokio::runtime::{Builder, Runtime};
 use tokio::sync::mpsc::{channel, unbounded_channel, UnboundedReceiver, UnboundedSender};
 use tokio::time::{interval, sleep, timeout, Instant};
 
+#[rustfmt::skip] // the test writes these two modules
 mod left;
+#[rustfmt::skip]
 mod registry;
 
 type Foreign = BTreeMap<String, (Vec<Bound<i128>>, Result<Range<u8>, ()>, Option<f64>)>;
