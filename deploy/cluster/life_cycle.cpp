@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <future>
 
+#include "deploy/cluster/timed_faults.hpp"
 #include "experiment/engines/whole_time.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/protocol_entry.hpp"
@@ -14,9 +15,7 @@ namespace {
 // Until the nodes have applied the last of their own faults within `limit`, to their links and disks.
 double seconds_of_own_faults(const Experiment& experiment, double limit) {
   double last = 0;
-  const auto seconds = [&](std::uint64_t tick) {
-    return static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms) / 1000;
-  };
+  const auto seconds = [&](std::uint64_t tick) { return seconds_at(experiment, tick); };
   for (const sim::Partition& cut : experiment.network.partitions)
     if (seconds(cut.from_tick) < limit) last = std::max(last, seconds(cut.until_tick));
   for (const sim::LinkChange& change : experiment.network.changes)

@@ -7,7 +7,7 @@ namespace parley::cli {
 std::vector<TimedEvent> faults_of_nodes(const Experiment& experiment, double seconds) {
   std::vector<TimedEvent> all;
   const auto add = [&](const std::string& kind, std::uint32_t process, std::uint64_t tick) {
-    const double planned = static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms) / 1000;
+    const double planned = seconds_at(experiment, tick);
     if (planned <= seconds) all.push_back({kind, process, planned});
   };
   for (const faults::ByzantineFault& fault : experiment.faults.byzantine)

@@ -14,6 +14,11 @@ inline bool has_timed_faults(const Experiment& store) {
          std::ranges::any_of(store.faults.byzantine, [](const auto& fault) { return fault.from_tick.count > 0; });
 }
 
+// From tick 0 of a real run.
+inline double seconds_at(const Experiment& experiment, std::uint64_t tick) {
+  return static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms) / 1000;
+}
+
 // In a TimedEvent about links.
 inline constexpr std::uint32_t kNoProcess = UINT32_MAX;
 

@@ -128,7 +128,7 @@ void note_early_faults(const Experiment& store, const LoadedRun& loaded, VerbRes
   const LoadFigures& found = loaded.figures;
   FinishedRun planned{.files = {}, .seconds = found.to, .faults = loaded.kills, .has_generators = is_store(store)};
   const auto add = [&](const char* kind, ProcessId process, Ticks tick) {
-    const double seconds = static_cast<double>(tick.count) * static_cast<double>(store.deploy.tick_ms) / 1000;
+    const double seconds = seconds_at(store, tick.count);
     if (seconds <= found.to) planned.faults.push_back({kind, process.value, seconds});
   };
   for (const faults::CrashFault& crash : store.faults.crashes) add("crash", crash.process, crash.at_tick);
