@@ -2,8 +2,9 @@
 // exchange, and then keeps its revocation or its preimage. It is greedy: it publishes its commitment if it has gained
 // in that channel, and otherwise leaves the closing to its peer. Beyond that it picks moves at random. It keeps its
 // transactions back, outbids the others, or publishes any commitment that it was ever given. Its honest handlers then
-// take what they can of that commitment, and it tries every preimage that it has seen. It also fails an HTLC that it
-// will claim on the chain, offers more than it has, signs what the rules forbid, and makes bursts of tiny payments.
+// take what they can of that commitment, and it uses the preimages that it has given in that channel again. It also
+// fails an HTLC that it will claim on the chain, shortens or withdraws one that it has offered, offers more than it
+// has, and makes bursts of tiny payments.
 #include "protocols/channels/lightning_routed/handlers.hpp"
 
 namespace parley::lightning_routed {
