@@ -5,6 +5,7 @@
 #pragma once
 
 #include <algorithm>
+#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <map>
 #include <utility>
@@ -44,10 +45,9 @@ void count_changes(const Scene& scene, const std::vector<Outgoing<P>>& before, c
     return one.to == other.to && equal(one.message, other.message);
   };
   if (std::ranges::equal(before, after, is_same)) return;
-  std::vector<ProcessSet> lost;
-  lost.reserve(before.size());
+  boost::container::small_vector<ProcessSet, 4> lost;
   for (const Outgoing<P>& payload : before) lost.push_back(receivers(scene, payload));
-  std::vector<ProcessId> gainers;
+  boost::container::small_vector<ProcessId, 16> gainers;
   for (const Outgoing<P>& payload : after) {
     ProcessSet gained = receivers(scene, payload);
     for (std::size_t at = 0; at < before.size() && !gained.empty(); ++at) {

@@ -56,6 +56,7 @@ struct ByzantineScratch {
   Effects<P> effects;
   std::vector<Local> local;
   Outbox<P> outbox;
+  std::vector<Outgoing<P>> entering;  // the sends before the strategy whose turn it is
   std::vector<LayerAlarm> alarms;
   Heard<P> heard;  // by an attack with a memory
 };
@@ -214,7 +215,7 @@ class ByzantineStep {
     if (is_waiting()) std::erase_if(outbox().sends, is_of_second_face);
     const bool seals = can_seal<P>(role_.config);
     for (std::size_t index = first; index < active_layers(); ++index) {
-      Sends before;
+      Sends& before = scratch_.entering;
       if (role_.acts != nullptr || seals) before = outbox().sends;
       std::visit(
           [&](const auto& strategy) {
@@ -225,8 +226,10 @@ class ByzantineStep {
       if constexpr (HasSeal<P>) {
         if (seals) seal_changes(before);
       }
-      if (is_two_faced(role_.fault.strategies[index])) std::erase_if(before, is_of_second_face);
-      if (role_.acts != nullptr) count_changes(scene_, before, outbox().sends, acts_of(state_.layers[index]));
+      if (role_.acts != nullptr && !(before.empty() && outbox().sends.empty())) {
+        if (is_two_faced(role_.fault.strategies[index])) std::erase_if(before, is_of_second_face);
+        count_changes(scene_, before, outbox().sends, acts_of(state_.layers[index]));
+      }
       for (const Alarm& alarm : outbox().alarms) scratch_.alarms.push_back({static_cast<std::uint32_t>(index), alarm});
       outbox().alarms.clear();
     }

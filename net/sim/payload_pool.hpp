@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <memory>
+#include <numeric>
 #include <utility>
 #include <vector>
 
@@ -66,10 +67,12 @@ class PayloadPool {
  private:
   static constexpr std::uint32_t kChunk = 64;
 
+  // REQUIRES: no place is free.
   void grow() {
     const auto first = static_cast<std::uint32_t>(chunks_.size()) * kChunk;
     chunks_.push_back(std::make_unique<std::array<Payload, kChunk>>());
-    for (std::uint32_t index = kChunk; index > 0; --index) free_.push_back(first + index - 1);
+    free_.resize(kChunk);
+    std::iota(free_.rbegin(), free_.rend(), first);
   }
 
   std::vector<std::unique_ptr<std::array<Payload, kChunk>>> chunks_;
