@@ -69,6 +69,10 @@ class OfferDriver final : public LoadDriver {
 
   bool holds(ProcessId, const LoadedStore::Timer&) override { return false; }
 
+  // After a pause a real node may take the waiting requests first. That is the harder order: it then serves them
+  // before any timer or message has told it that its lease is over.
+  void wake(std::uint64_t now) override { submit_waiting(nanos_of(now)); }
+
  private:
   struct Taker {
     OpenRequests open;
@@ -103,6 +107,12 @@ class OfferDriver final : public LoadDriver {
       takers_.try_emplace(request.process, OpenRequests(completion_, offer_.payload_bytes))
           .first->second.waiting.push_back(request.number);
     }
+    return std::min(next, submit_waiting(now));
+  }
+
+  // Returns when the next paused taker wakes.
+  double submit_waiting(double now) {
+    double next = kNever;
     for (auto& [process, taker] : takers_) {
       if (taker.waiting.empty()) continue;
       if (const double awake = nanos_of(simulation_.awake_at(process)); awake > now) {

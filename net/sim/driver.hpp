@@ -19,6 +19,8 @@ class Driver {
   virtual void hear(ProcessId self, const typename P::Output& output, std::uint64_t time) = 0;
   // What it was to send or output after `now` is lost.
   virtual void see_crash(ProcessId /*self*/, std::uint64_t /*now*/) {}
+  // Comes before the deliveries and alarms of a time at which the driver is due.
+  virtual void wake(std::uint64_t /*now*/) {}
   // Follows all other events of a time. Returns when it must be called again at the latest.
   virtual std::uint64_t act(std::uint64_t now) = 0;
   virtual bool is_done() const = 0;

@@ -170,6 +170,7 @@ class Simulation {
     while (const auto plan = attendance_.take(tick)) come_or_go(*plan);
     if (options_.network.reordering > 0) transit_.reorder(slot_.deliveries);
     if (backlog_ && scale_.remainder(tick) == 0) admit();
+    if (driver_ != nullptr && driver_due_ <= tick) driver_->wake(tick);
     deliver_slot();
     if constexpr (kHasTimers)
       alarms_.go_off(slot_.alarms, [this](ProcessId self, const Timer& timer) { fire(self, timer); });
