@@ -108,18 +108,13 @@ void add_property_verdicts(const Experiment& store, const LoadedRun& loaded, Ver
 }
 
 void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
-  world::Scope scope = scope_of(result);
-  if (!loaded.kills.empty() &&
-      std::erase_if(scope.off, [](const world::Scope::Item& off) { return off.name == "crashes"; }) > 0) {
-    result.details.erase("scope");
-    scope.fault("crashes", true, "the planned crashes", "");
-  }
+  world::Scope scope;
   scope.limit("invariants", (loaded.judged.bits & loaded.sampled.bits) != 0,
               "invariants at only some steps, unless `properties` names them");
   scope.limit("joins", !store.joins.empty(), "what is sent to a process before it joins is lost; real links keep it");
   scope.limit("settling", has_settling(find_protocol(store).properties, loaded.judged),
               "\"eventually always\" is checked only at the end of a run");
-  if (!scope.limits.empty() || !scope.on.empty()) add_scope(scope, result);
+  if (!scope.limits.empty()) add_scope(scope, result);
   name_unjudged(loaded.crashed, result);
 }
 
@@ -147,10 +142,12 @@ void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, Ve
                                is_store(store) ? "the simulated store stalled; check its timeouts"
                                                : "some requests, or all, were never done"});
   MissedFaultTally missed(store);
-  missed.add(loaded.run);
+  missed.add(loaded.run, !loaded.kills.empty());
   missed.report(result);
   for (const std::string& output : loaded.missed_kills)
     add_missed_faults({fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
+  if (!loaded.missed_kills.empty())  // as on real nodes
+    result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, "simulated: a planned kill was still to come"});
 }
 
 void add_caveats(const Experiment& store, const LoadedRun& run, const Utilisation& used, VerbResult& result) {

@@ -51,7 +51,7 @@ void validate_instance(Experiment& experiment) {
   check_coin_with_stake(experiment, config.honest);
   leave_out_unpromised<Erased>(config, experiment);
   check_precision<Erased>(experiment);
-  check_kills(experiment, type_names(*config.table().values[value_slot::kOutput].type));
+  check_kills(experiment, *config.table().values[value_slot::kOutput].type);
 }
 
 // A broken invariant ends a search before the fault reaches an output. As in campaigns, a bounded second search without

@@ -2,14 +2,14 @@
 #pragma once
 
 #include <string_view>
-#include <vector>
 
 #include "experiment/experiment.hpp"
+#include "protocols/core/reflect/type.hpp"
 
 namespace parley::cli {
 
-// Throws InputError where a kill waits for an output that none of these begins. `names` may be empty: any text will do.
-void check_kills(const Experiment& experiment, const std::vector<std::string_view>& names);
+// Throws InputError where a kill waits for a text that no output of this type begins with.
+void check_kills(const Experiment& experiment, const reflect::Type& output);
 
 // Whether the kill waits for the output with this text. The name of a type does not match a longer name.
 bool waits_for(const Kill& kill, std::string_view output);

@@ -156,7 +156,8 @@ MissedFaultTally::MissedFaultTally(const Experiment& experiment) : experiment_(&
   for (const TimedFault& fault : timed_faults(experiment)) ended_before_[fault.tick] = 0;
 }
 
-void MissedFaultTally::add(const sim::RunResult& run) {
+void MissedFaultTally::add(const sim::RunResult& run, bool has_kills) {
+  has_kills_ |= has_kills;
   last_tick_ = std::max(last_tick_, run.counters.ticks);
   faults::add_acts(run.acts, acts_);
   if (run.ending == sim::Ending::kViolation || run.ending == sim::Ending::kStopped) return;
@@ -169,6 +170,7 @@ void MissedFaultTally::add(const sim::RunResult& run) {
 void MissedFaultTally::report(VerbResult& result) const {
   std::vector<std::string> missed;
   std::set<TimedFault::Kind> struck;
+  if (has_kills_) struck.insert(TimedFault::Kind::kKill);
   std::uint64_t ended = 0;
   auto next = ended_before_.begin();
   for (const TimedFault& fault : timed_faults(*experiment_)) {

@@ -16,13 +16,15 @@ class MissedFaultTally {
   // `experiment` must outlive the tally.
   explicit MissedFaultTally(const Experiment& experiment);
 
-  void add(const sim::RunResult& run);
+  // `has_kills`: an entry of /deploy/kills has struck.
+  void add(const sim::RunResult& run, bool has_kills = false);
   void report(VerbResult& result) const;
 
  private:
   const Experiment* experiment_;
   std::uint64_t runs_ = 0;
   std::uint64_t last_tick_ = 0;
+  bool has_kills_ = false;
   std::map<std::uint64_t, std::uint64_t> ended_before_;  // runs, by the first planned tick that they did not reach
   std::map<std::uint64_t, std::uint64_t> dormant_;       // runs, by the bit of a stop
   faults::ActsByStrategy acts_;

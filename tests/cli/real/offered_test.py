@@ -100,6 +100,19 @@ class Simulated(RealCase):
             raft = {"protocol": "raft", "n": 3, "t": 1, "deploy": {"tick_ms": 2, "kills": kills}}
             self.result(status, "load", raft | {"load": {"rate": 20, "warm_up": 0, "seconds": 8, "simulated": True}})
 
+    def test_a_kill_names_a_tuple_and_one_that_never_strikes_is_no_pass(self):
+        for output, status in (("[", 0), ("[no such slot", 3), ("tuple", 2)):
+            deploy = {"tick_ms": 10, "kills": [{"on_output": output, "after_ms": 100}]}
+            simplex = {"protocol": "simplex", "n": 4, "t": 1} | simulated(20, 1, processes=[3]) | {"deploy": deploy}
+            self.result(status, f"load --source {EXAMPLES}/python/papers/simplex", simplex)
+
+    def test_a_paused_process_takes_its_requests_before_its_overdue_timers(self):
+        faults = {"pauses": [{"process": 0, "from_tick": 50, "until_tick": 200}]}
+        for status, trusts_timer in ((0, False), (1, True)):
+            lease = {"protocol": "lease", "n": 2, "t": 0, "parameters": {"trusts_timer": trusts_timer}}
+            lease |= simulated(40, 1.1, processes=[0]) | {"faults": faults}
+            self.result(status, f"load --source {HERE}/lease.py", lease)
+
     def test_a_property_that_is_not_named_does_not_end_the_run(self):
         self.claims(1, "--set 'properties=[\"takes_few\"]'", processes=(0, 1), crash=50, most=30)
         self.assertEqual(self.verdicts["takes_few"], "violated")
