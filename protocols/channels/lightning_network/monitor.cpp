@@ -23,18 +23,21 @@ void count_payment(RoutedFunds::Totals& totals, const Ended& payment) {
 void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   Msat sum = 0;
   for (const Msat payout : payouts) sum += payout;
-  if (funds.is_settled || funds.has_wrong_books || sum != funds.deposits ||
-      (is_faultless(funds) && funds.in_transit != 0))
-    funds.violations.insert(RoutedFunds::kConservation);
+  if (funds.is_settled || sum != funds.deposits) funds.violations.insert(RoutedFunds::kConservation);
+  bool has_loss = false;
   funds.correct.for_each([&](ProcessId node) {
     // A node that has spent an overpayment is owed less than nothing.
     const auto loss = static_cast<std::int64_t>(funds.owed[node] - payouts[node]);
     if (loss <= 0) return;
+    has_loss = true;
     funds.violations.insert(RoutedFunds::kNoHonestLoss);
     funds.reasons.push_back('p' + std::to_string(node.value) + " loses " + std::to_string(loss) + " msat: it is owed " +
                             std::to_string(funds.owed[node]) + ", and the chain pays it " +
                             std::to_string(payouts[node]));
   });
+  // A loss, for example of a paused router, has its own name, and it unbalances the books without destroying money.
+  if (!has_loss && (funds.has_wrong_books || (is_faultless(funds) && funds.in_transit != 0)))
+    funds.violations.insert(RoutedFunds::kConservation);
   funds.is_settled = true;
 }
 

@@ -37,6 +37,13 @@ class Deadlines(PaymentCase):
             self.experiment(top, channels=[channel(0, 1), channel(1, 2, expiry_delta=40)], schedule=[payment(0, 2, 99)])
             self.assertEqual(self.parley((0, 1), "simulate e.json")["no_honest_loss"], verdict)
 
+    def test_the_loss_of_a_paused_router_destroys_no_money(self):
+        pause = {"process": 1, "from_tick": 3, "until_tick": 200 * BLOCK}
+        top = {"network": {"scheduler": "events", "latency": 1}, "faults": {"pauses": [pause]}}
+        self.experiment(top, channels=[channel(0, 1), channel(1, 2)], schedule=[payment(0, 2, 99)])
+        verdicts = self.parley(1, "simulate e.json")
+        self.assertEqual((verdicts["no_honest_loss"], verdicts["conservation"]), ("violated", "holds"))
+
     def test_a_payee_refuses_an_expiry_that_a_block_has_brought_too_near(self):
         top = {"network": {"scheduler": "events", "latency": 10}}
         for tick, attempts in ((BLOCK - 50, 1), (BLOCK - 15, 2)):
