@@ -105,11 +105,15 @@ std::vector<sim::RunResult> run_batch(const Experiment& experiment, const Runnab
   const std::uint64_t stride = verb.ranks == nullptr ? 1 : verb.ranks->size();
   const std::uint64_t offset = verb.ranks == nullptr ? 0 : verb.ranks->rank();
   const std::uint64_t own = results.size() > offset ? (results.size() - offset + stride - 1) / stride : 0;
+  const std::uint64_t first_inspections = inspections_of(experiment, runnable.processes, true);
+  const std::uint64_t later_inspections = inspections_of(experiment, runnable.processes, false);
   std::atomic<std::uint64_t> next{0};
   const auto work = [&](unsigned) {
+    sim::Options options = run_options(experiment, runnable, verb.seed, verb);
     for (std::uint64_t turn = 0; !is_stopped(verb) && (turn = next++) < own;) {
       const std::uint64_t index = offset + turn * stride;
-      const sim::Options options = run_options(experiment, runnable, run_seed(verb.seed, first + index), verb);
+      options.seed = run_seed(verb.seed, first + index);
+      options.inspections = options.seed == verb.seed ? first_inspections : later_inspections;
       results[index] = runnable.run(options);
     }
   };
