@@ -25,11 +25,11 @@ std::vector<nlohmann::json> cargo_messages(const std::filesystem::path& folder, 
   return messages;
 }
 
-// With a named target, cargo keeps the flags from build scripts and macros, which would not link with counters.
-std::string rust_target(const std::filesystem::path& folder) {
-  std::istringstream words(tool_output({"env", "-C", folder, "cargo", "-vV"}, "cannot build " + folder.string()));
+// The word after `label` in the output of cargo -vV.
+std::string word_after(const std::string& label, const std::string& version) {
+  std::istringstream words(version);
   std::string word;
-  while (words >> word && word != "host:") continue;
+  while (words >> word && word != label) continue;
   words >> word;
   return word;
 }
@@ -54,7 +54,9 @@ std::string users_rustflags(const std::filesystem::path& folder, const std::stri
 std::vector<std::string> cargo_build_command(const std::filesystem::path& folder) {
   // An older copy of the kit does not take the counters.
   if (!exists(folder / "parley/src/coverage.rs")) return {"cargo", "build"};
-  const std::string target = rust_target(folder);
+  const std::string version = tool_output({"env", "-C", folder, "cargo", "-vV"}, "cannot build " + folder.string());
+  // With a named target, cargo keeps the flags from build scripts and macros, which would not link with counters.
+  const std::string target = word_after("host:", version);
   // Counters for coverage, and the seed of tokio's select!.
   std::vector<std::string> flags{"-Cpasses=sancov-module",
                                  "-Cllvm-args=-sanitizer-coverage-level=2 -sanitizer-coverage-prune-blocks=0 "
@@ -63,6 +65,9 @@ std::vector<std::string> cargo_build_command(const std::filesystem::path& folder
   const std::string theirs = users_rustflags(folder, target);
   // LLVM refuses an option that is given twice.
   if (theirs.find("-sanitizer-coverage-") != std::string::npos) flags.erase(flags.begin(), flags.end() - 1);
+  // LLVM 14 crashes as it tracks the variables of optimized code with counters. Debian pairs it with cargo 1.65.
+  if (word_after("release:", version).starts_with("1.6") && theirs.find("variable-locations") == std::string::npos)
+    flags.emplace_back("-Cllvm-args=-experimental-debug-variable-locations=false");
   if (!theirs.empty()) flags.push_back(theirs);
   return {fmt::format("CARGO_ENCODED_RUSTFLAGS={}", fmt::join(flags, "\x1f")), "cargo", "build", "--target", target};
 }

@@ -50,7 +50,10 @@ class Kit(DeclaredCases):
     def test_the_starter_passes_its_tests_until_its_quorum_is_too_small(self):
         self.run_words(0, [PARLEY, "new", f"echo.{self.extension}"])
         with_lines = os.environ | {"CARGO_PROFILE_DEV_DEBUG": "1"}
-        self.parley(0, "attack . --budget 50", "n = 4, t = 1", "of the handlers'", env=with_lines)
+        # The starter's own profile optimizes, and some compilers have crashed on Parley's flags with it.
+        as_shipped = {name: text for name, text in os.environ.items() if not name.startswith(("CARGO_PRO", "CARGO_IN"))}
+        environment = small_or_whole(with_lines, as_shipped)
+        self.parley(0, "attack . --budget 50", "n = 4, t = 1", "of the handlers'", env=environment)
         self.run_words(0, self.tests.split())
         self.edit(f"echo.{self.extension}", "2 + 1", "2")
         self.run_words((1, 101), self.tests.split())
