@@ -30,10 +30,20 @@ std::filesystem::path built_by_go(const std::filesystem::path& folder) {
   return folder / kProgram;
 }
 
+// CMake refuses a build folder that was moved or copied with its project.
+bool was_configured_elsewhere(const std::filesystem::path& build) {
+  constexpr std::string_view kKey = "CMAKE_CACHEFILE_DIR:INTERNAL=";
+  std::ifstream cache(build / "CMakeCache.txt");
+  for (std::string line; std::getline(cache, line);)
+    if (std::error_code absent; line.starts_with(kKey)) return !equivalent(build, line.substr(kKey.size()), absent);
+  return false;
+}
+
 // parley_adapter puts its programs into one folder. Of several, a file chooses the one with its name.
 std::filesystem::path built_by_cmake(const std::filesystem::path& folder, const std::filesystem::path& source) {
   const std::filesystem::path build = folder / ".parley_build";
   const std::string failure = "cannot build " + folder.string();
+  if (was_configured_elsewhere(build)) remove_all(build);
   tool_output({"cmake", "-S", folder, "-B", build}, failure);
   tool_output(
       {"cmake", "--build", build, "--parallel", std::to_string(std::max(1U, std::thread::hardware_concurrency()))},

@@ -177,6 +177,12 @@ class Cpp(PlantedKinds, Case):
         self.run_words(0, [PARLEY, "replay", trace, "--source", self.source, "--break", "1"], input="continue\nbt\n")
         self.assertRegex(self.said, rf"(?s)SIGTRAP.*SIGSEGV.*{place_of('library.c', '// null')}")
 
+    def test_a_copied_folder_is_configured_anew(self):
+        self.run_words(0, [PARLEY, "new", "echo.cpp"])
+        (self.folder / ".parley_build").mkdir()
+        (self.folder / ".parley_build/CMakeCache.txt").write_text(f"CMAKE_CACHEFILE_DIR:INTERNAL={self.programs}\n")
+        self.parley(0, "attack echo.cpp --budget 5")
+
     def test_coverage_names_the_lines_that_never_ran(self):
         self.run_kind(0, "overflows", "never reached: ", fixed=True)
         lines = self.result["unreached_lines"]["library.c"]
