@@ -231,6 +231,9 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
   }
   if (result.traces.empty() && verb.sample_trace) {
     TracedRun run = traced_run(experiment, runnable, verb.seed, verb, kMostSampleBytes);
+    if (!run.is_whole && !is_stopped(verb))
+      result.lines.push_back(fmt::format("note: the trace has only the first {} steps of its run; all were checked",
+                                         run.trace.steps.size()));
     result.traces.push_back({"simulate.trace.jsonl", std::move(run.trace), false});
   }
   return result;

@@ -52,6 +52,7 @@ struct Alphabet {
     add_offer(hash, {fair.arc, fair.amount - 1, fair.expiry, fair.upfront}, onward);
     if (!onward.empty()) add_offer(hash, {fair.arc, fair.amount, config.final_expiry, fair.upfront}, onward);
     if (fair.upfront == 0) return;
+    add_offer(hash, {fair.arc, fair.amount, fair.expiry, fair.upfront - 1}, onward);
     Route greedy = onward;  // the router is told to pass on more upfront than it gets
     greedy.front().upfront = fair.upfront + 1;
     add_offer(hash, fair, greedy);

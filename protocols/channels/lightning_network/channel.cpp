@@ -90,13 +90,17 @@ void close_by_force(const Step& step, ArcId arc) {
   step.tally(&NodeRow::forced_closes);
 }
 
+// A confirmed claim has closed its channel, even if the peer has settled the HTLC meanwhile.
 void on_claimed(const Step& step, const Fulfil& claim) {
-  if (step.node.accepted.contains(claim.id)) {
-    close_by_force(step, opposite(claim.id.arc));
-    remove_accepted(step, claim.id, true);
-  } else if (step.node.offered.contains(claim.id)) {
-    step.sending(claim.id.arc).is_closed = true;
-    on_paid(step, remove_offered(step, claim.id), claim.preimage, claim.shares);
+  const ArcId arc = claim.id.arc;
+  if (arc >= step.graph.arcs()) return;
+  if (step.graph.head(arc) == step.self) {
+    close_by_force(step, opposite(arc));
+    if (step.node.accepted.contains(claim.id)) remove_accepted(step, claim.id, true);
+  } else if (step.graph.tail(arc) == step.self) {
+    step.sending(arc).is_closed = true;
+    if (step.node.offered.contains(claim.id))
+      on_paid(step, remove_offered(step, claim.id), claim.preimage, claim.shares);
   }
 }
 

@@ -99,6 +99,7 @@ void collect(const Step& step, const Htlc& htlc) {
 void on_accepted(const Step& step, const Add& add) {
   const Htlc& htlc = add.htlc.statement();
   Msat kept = htlc.upfront;
+  Msat advertised = 0;  // the monitor holds a router to its fee, whatever it has accepted
   if (step.node.jammer) {
     on_jam_arrived(step, htlc);
   } else if (withholds(step.config, step.self)) {
@@ -110,9 +111,11 @@ void on_accepted(const Step& step, const Add& add) {
     fail(step, htlc.id, {add.onward.front().arc, *reason});
     step.tally(&NodeRow::failed);
   } else {
-    kept -= std::min(kept, add.onward.front().upfront);
+    const Hop& out = add.onward.front();
+    kept -= std::min(kept, out.upfront);
+    advertised = upfront_fee(step.config, step.graph[out.arc].terms, out.amount);
   }
-  if (kept > 0) step.context.emit(KeptUpfront{kept});
+  if (const Msat owed = std::max(kept, advertised); owed > 0) step.context.emit(KeptUpfront{owed});
   step.tally(&NodeRow::upfront_income, kept);
 }
 

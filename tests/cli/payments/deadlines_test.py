@@ -44,6 +44,14 @@ class Deadlines(PaymentCase):
         verdicts = self.parley(1, "simulate e.json")
         self.assertEqual((verdicts["no_honest_loss"], verdicts["conservation"]), ("violated", "holds"))
 
+    def test_a_confirmed_claim_closes_the_channel_although_the_peer_has_settled(self):
+        top = {"network": {"scheduler": "events", "latency": 10}}
+        run = {"channels": [channel(0, 1)], "block_ticks": 100, "final_expiry": 2, "patience_ticks": 300}
+        for tick, closes in ((0, 0), (75, 1)):
+            for chain in ({}, {"chain": {"capacity": 1000}}):
+                metrics = self.simulate(top, schedule=[payment(0, 1, 99, tick)], **run, **chain)
+                self.assertEqual(metrics["forced_closes"], closes, (tick, chain))
+
     def test_a_payee_refuses_an_expiry_that_a_block_has_brought_too_near(self):
         top = {"network": {"scheduler": "events", "latency": 10}}
         for tick, attempts in ((BLOCK - 50, 1), (BLOCK - 15, 2)):

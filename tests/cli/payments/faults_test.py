@@ -29,6 +29,7 @@ FAULTS = {
 }
 POLICY = Edit("policy.cpp", "if (htlc.upfront <", "if ((BUG && htlc.amount < 100) || htlc.upfront <")
 UPFRONT = Edit("forwarding.cpp", "return in.upfront >=", "return BUG || in.upfront >=")
+WAIVED = Edit("policy.cpp", "config, htlc.terms, htlc.amount))", "config, htlc.terms, htlc.amount) && !BUG)")
 FORGETFUL = Edit("forwarding.cpp", "fulfil(step, *offered.upstream,", "if (!BUG) fulfil(step, *offered.upstream,")
 TWICE = Edit(
     "payer.cpp",
@@ -37,7 +38,7 @@ TWICE = Edit(
        step.node.payments.erase(number);
        if (BUG && ended.result.delivered > 0 && ended.result.attempts > 1) start_payment(step, ended.invoice);""",
 )
-OTHERS = {"policy": POLICY, "upfront": UPFRONT, "forgetful": FORGETFUL, "twice": TWICE}
+OTHERS = {"policy": POLICY, "upfront": UPFRONT, "forgetful": FORGETFUL, "twice": TWICE, "waived": WAIVED}
 EDITS = {bug.name: bug for bug in THEFTS} | {
     name: Bug("lightning_network", name, number, "", "", (edit,))
     for number, (name, edit) in enumerate((FAULTS | OTHERS).items(), len(THEFTS) + 1)
@@ -85,6 +86,7 @@ class Faults(PaymentCase):
             ("unchecked_fee", "schedule/0/amount=31"),
             ("unchecked_fee", "channels/1/0=[1,30,2,0,1,21]"),
             ("upfront", "upfront_percent=50"),
+            ("waived", "upfront_percent=50"),
         ):
             line = f"explore {EXAMPLE} --set explore/parameters/{setting}"
             self.assertEqual(self.edited(name, 1, line)["no_honest_loss"], "violated", setting)
