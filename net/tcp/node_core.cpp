@@ -333,11 +333,12 @@ void NodeCore::release_held() {
 
 void NodeCore::stop(std::chrono::milliseconds limit, std::function<void()> done) {
   check(!stopped_, "a node is stopped once");
-  stopping_ = true;
+  // After a disk's error nothing becomes durable any more. The node has crashed, and must not seem to live on.
+  const bool has_failed = std::exchange(stopping_, true);
   stopped_ = std::move(done);
-  stop_limit_ = limit;
+  stop_limit_ = has_failed ? std::chrono::milliseconds(0) : limit;
   handler_.disarm();
-  if (held_.empty()) return finish_stop();
+  if (held_.empty() || has_failed) return finish_stop();
   log_->write_soon();
   stop_alarm_.set(Clock::now() + limit);
 }

@@ -129,6 +129,12 @@ class Figures(RealCase):
         simulated = self.result(0, f"simulate {log}")["metrics"]
         self.assertEqual((simulated["operations"], "latency" in simulated), (20, False))
 
+    def test_a_node_ends_at_a_failed_sync_and_not_at_its_restart(self):
+        crash = {"process": 1, "at_second": 0.2, "restart_at_second": 2, "by": "sync_error"}
+        raft = {"protocol": "raft", "n": 3, "t": 1, "faults": {"crashes": [crash]}}
+        result = self.result((0, 3), "load --rate 50 --warm-up 0 --seconds 2.5", raft | {"deploy": {"tick_ms": 1}})
+        self.assertEqual([fault["kind"] for fault in result["faults"]], ["disk crash", "restart"])
+
     def test_a_stall_and_an_open_request_count(self):
         raft = {"protocol": "raft", "n": 3, "t": 1, "parameters": {"operations": 10**6}}
         stopped = {"faults": {"crashes": [{"count": 2, "at_second": 1.5}]}, "deploy": {"tick_ms": 1}}
