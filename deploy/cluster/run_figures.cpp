@@ -134,6 +134,8 @@ std::optional<Experiment> as_it_ran(Experiment experiment, const FinishedRun& ru
     experiment.network.scheduler = sim::Scheduler::kEvents;
     experiment.network.regions = regions;
   }
+  // The simulation elects its own leader, so a simulated load must choose its own victims too.
+  if (run.has_load && !experiment.deploy.kills.empty()) return experiment;
   experiment.faults.crashes = crashes_of(run, experiment);
   experiment.deploy.kills.clear();
   return experiment;

@@ -136,14 +136,14 @@ void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, Ve
   if (!loaded.run.failure.empty())
     result.verdicts.push_back(
         {std::string(kHandlersReturn.name), Verdict::kViolated, 0, "simulated: the handler " + loaded.run.failure});
+  MissedFaultTally missed(store);
+  missed.add(loaded.run, !loaded.kills.empty());
+  missed.report(result);
   if (loaded.run.ending == sim::Ending::kViolation) return;
   if (!loaded.figures.has_answers() || loaded.figures.unanswered > 0)
     result.verdicts.push_back({"answers", Verdict::kUnknown, 0,
                                is_store(store) ? "the simulated store stalled; check its timeouts"
                                                : "some requests, or all, were never done"});
-  MissedFaultTally missed(store);
-  missed.add(loaded.run, !loaded.kills.empty());
-  missed.report(result);
   for (const std::string& output : loaded.missed_kills)
     add_missed_faults({fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
   if (!loaded.missed_kills.empty())  // as on real nodes
