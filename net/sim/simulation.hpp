@@ -110,7 +110,6 @@ class Simulation {
     return {.ending = Ending::kStopped, .counters = counters, .trace = watch_.take_trace(), .failure = what};
   }
   const std::uint32_t& progress() const { return progress_; }
-
   const world::LocalState<P>& local(ProcessId id) const { return locals_[id.value]; }
   const typename P::Problem& monitor() const { return monitor_; }
 
