@@ -4,6 +4,7 @@
 #include "experiment/binding/channel_faults.hpp"
 #include "experiment/engines/attack.hpp"
 #include "experiment/engines/before_crashes.hpp"
+#include "experiment/engines/channel_limits.hpp"
 #include "experiment/engines/concretize.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/output_tables.hpp"
@@ -110,6 +111,7 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
       add_ignored_setting(fmt::format("explore uses {0}={1}, not {2}; set explore/parameters/{0} to change that", name,
                                       value.dump(), given[name].dump()),
                           result);
+  result = with_channel_limits(experiment.explored(), std::move(result));
   return without_untestable({experiment.explored()},
                             require_whole_enums(experiment, AdversaryOf::kExplore, std::move(result)));
 }
@@ -135,18 +137,19 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
     VerbResult result = simulate<Erased>(experiment, verb);
     simulate_before_crashes(experiment, verb, &simulate<Erased>, result);
     add_output_tables(experiment, verb, result);
+    result = with_channel_limits(experiment, std::move(result));
     return without_untestable({experiment}, with_unchecked_bounds(experiment, std::move(result)));
   };
   entry.explore = &explore_small_instance;
   entry.walk = &walk<Erased>;
   entry.attack = [](const Experiment& experiment, const VerbOptions& verb) {
-    return without_untestable(experiment.attacked(),
-                              require_whole_enums(experiment, AdversaryOf::kAttack, attack<Erased>(experiment, verb)));
+    VerbResult result = require_whole_enums(experiment, AdversaryOf::kAttack, attack<Erased>(experiment, verb));
+    return without_untestable(experiment.attacked(), with_channel_limits(experiment, std::move(result)));
   };
   entry.replay = [](const Experiment& experiment, const world::Trace& trace) {
     VerbResult result = replay<Erased>(experiment, trace);
     judge_before_crashes(experiment, trace, &replay<Erased>, result);
-    return without_untestable({experiment}, std::move(result), trace.faulty);
+    return without_untestable({experiment}, with_channel_limits(experiment, std::move(result)), trace.faulty);
   };
   entry.complete = &complete<Erased>;
   entry.node = &run_protocol_node<Erased>;

@@ -167,9 +167,6 @@ world::Scope simulation_scope(const Experiment& experiment, const RunTally& tall
   const std::uint64_t late = tally.runs_ended_by(sim::Ending::kTime);
   scope.limit("fulfilled", fulfilled > 0, fmt::format("{} ended as soon as the properties were fulfilled", fulfilled));
   scope.limit("ticks", late > 0, fmt::format("{} ended at max_ticks={}", late, experiment.max_ticks));
-  const auto has_any = [&](const char* name) { return result.metrics.contains(name) && result.metrics.at(name) > 0; };
-  scope.limit("excused", has_any("excused_nodes"), "nodes were offline for too long, so their losses were not judged");
-  scope.limit("dust", has_any("burnt_dust"), "dust was burnt, which counts as paid and not as a loss");
   scope.limit("signatures", result.metrics.contains(sim::kForgottenSignatures),
               fmt::format("signs_once looked back only {} signatures", sim::kRecentSignatures));
   return scope;

@@ -9,6 +9,7 @@
 #include "checker/scenario/opening.hpp"
 #include "checker/scenario/runner.hpp"
 #include "experiment/engines/attack_summary.hpp"
+#include "experiment/engines/channel_limits.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/partial_enums.hpp"
@@ -220,7 +221,7 @@ VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool st
   verdict.seconds = result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   result.verdicts = {std::move(verdict)};
   rename_finding("test-counterexample", result);
-  return result;
+  return with_channel_limits(loaded.experiment, std::move(result));
 }
 
 KeptTrace trace_of_scenario(const LoadedScenario& loaded, const VerbOptions& verb) {

@@ -1,6 +1,8 @@
 // The monitor of lightning_network, for nodes that restart, miss blocks and lose dust.
 #pragma once
 
+#include <map>
+
 #include "protocols/channels/lightning_network/monitor.hpp"
 #include "protocols/channels/lightning_routed/transactions.hpp"
 
@@ -61,7 +63,8 @@ struct CommittedFunds {
   std::vector<std::string> reasons = {};  // one, once a correct node has rejected a correct peer
   std::uint32_t absentees = 0;            // among the correct nodes
   Msat burnt_dust = 0;
-  ProcessSet inexcusable = {};  // they have ignored blocks that reached them
+  ProcessSet inexcusable = {};                     // they have ignored blocks that reached them
+  std::map<ProcessId, std::uint64_t> paying = {};  // how many open payments each correct payer has, if any
 
   void observe(ProcessId who, const Output& output);
   PropertySet broken() const { return funds.broken() | PropertySet::of_if(!reasons.empty(), kCooperation); }
@@ -69,7 +72,7 @@ struct CommittedFunds {
   PropertySet unpromised() const { return funds.unpromised(); }
   PropertySet witnessed() const { return funds.witnessed(); }
   PropertySet unfulfilled() const {
-    return funds.unfulfilled().without(PropertySet::of_if(absentees > 0, Funds::kPaymentsEnd));
+    return funds.unfulfilled().without(PropertySet::of_if(paying.empty(), Funds::kPaymentsEnd));
   }
   PropertySet tested_by(ProcessId who, const Output& output) const;
   static std::optional<Operation> operation_of(const Output& output);

@@ -116,6 +116,7 @@ class Commitments(PaymentCase):
         self.assertEqual((self.result["metrics"]["excused_nodes"], "offline for too long" in self.said), (1, True))
         line = """simulate e.json --set parameters/timely=true --set 'properties=["no_honest_loss"]'"""
         self.parley(1, line, "p1 loses")
+        self.parley((0, 3), "attack e.json --budget 5", "offline_blocks blocks in a row may lose money")
 
     def test_a_revoked_commitment_costs_its_publisher_everything(self):
         self.experiment(ROUTED | {"t": 1}, **ONE_PAYMENT | {"channels": LINE[:1], "schedule": [payment(0, 1, 7)]})

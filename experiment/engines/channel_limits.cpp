@@ -1,0 +1,28 @@
+#include "experiment/engines/channel_limits.hpp"
+
+#include "experiment/engines/scope.hpp"
+#include "experiment/modules/parameters_in_effect.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "experiment/readers/channels/channel_timing.hpp"
+
+namespace parley::cli {
+
+VerbResult with_channel_limits(const Experiment& experiment, VerbResult result) {
+  if (!routes_over_channels(experiment.place()) || !find_protocol(experiment).has_durable) return result;
+  world::Scope scope;
+  if (result.metrics.contains("excused_nodes") && result.metrics.contains("burnt_dust")) {
+    scope.limit("excused", result.metrics.at("excused_nodes") > 0,
+                "nodes were offline for too long, so their losses and payments were not judged");
+    scope.limit("dust", result.metrics.at("burnt_dust") > 0, "dust was burnt, which counts as paid and not as a loss");
+  } else {
+    const nlohmann::json parameters = parameters_in_effect(experiment);
+    scope.limit("excused", !parameters.value("timely", true),
+                "a node that misses more than commitments/offline_blocks blocks in a row may lose money");
+    scope.limit("dust", parameters.value(nlohmann::json::json_pointer("/commitments/dust_limit"), 0.0) > 0,
+                "dust that is burnt counts as paid and not as a loss");
+  }
+  if (!scope.limits.empty()) add_scope(scope, result);
+  return result;
+}
+
+}  // namespace parley::cli
