@@ -337,9 +337,9 @@ void LocalCluster::stop() {
 }
 
 void LocalCluster::finish(FinishedRun& run) {
+  run.armed_kills = armed_kills();  // stop() disarms them
   stop();
   run.faults = timed_faults();
-  run.armed_kills = armed_kills();
 }
 
 double LocalCluster::seconds() const {

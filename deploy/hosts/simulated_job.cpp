@@ -111,6 +111,7 @@ void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& re
   world::Scope scope;
   scope.limit("invariants", (loaded.judged.bits & loaded.sampled.bits) != 0,
               "invariants at only some steps, unless `properties` names them");
+  scope.limit("churn", has_durable_churn(store), kChurnedAreNotCorrect);
   scope.limit("joins", !store.joins.empty(), "what is sent to a process before it joins is lost; real links keep it");
   scope.limit("settling", has_settling(find_protocol(store).properties, loaded.judged),
               "\"eventually always\" is checked only at the end of a run");
@@ -128,7 +129,9 @@ void note_early_faults(const Experiment& store, const LoadedRun& loaded, VerbRes
   };
   for (const faults::CrashFault& crash : store.faults.crashes) add("crash", crash.process, crash.at_tick);
   for (const faults::PauseFault& pause : store.faults.pauses) add("pause", pause.process, pause.from_tick);
-  note_unmeasured_faults(store, planned, found.from, found.to - found.from, result);
+  Experiment shaped = store;  // a simulation always has the faults of links
+  shaped.deploy.shape = true;
+  note_unmeasured_faults(shaped, planned, found.from, found.to - found.from, result);
 }
 
 void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
@@ -146,7 +149,7 @@ void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, Ve
                                                : "some requests, or all, were never done"});
   for (const std::string& output : loaded.missed_kills)
     add_missed_faults({fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
-  if (!loaded.missed_kills.empty())  // as on real nodes
+  if (!loaded.missed_kills.empty() && !is_store(store))  // as on real nodes
     result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, "simulated: a planned kill was still to come"});
 }
 
@@ -226,6 +229,12 @@ void add_simulated_load(const Job& job, const FinishedRun& run, const HostDistan
     result.metrics["simulated_latency_ms_p50"] = found.latency_ms.p50;
     result.metrics["simulated_latency_ms_p99"] = found.latency_ms.p99;
     if (found.completed_percent) result.metrics["simulated_completed_percent"] = *found.completed_percent;
+    VerbResult notes;
+    note_early_faults(*same, simulated, notes);
+    if (!notes.lines.empty())
+      result.lines.push_back(fmt::format(
+          "note: the simulation beside this run measured from {:.3f} to {:.3f} s, and so leaves out a fault",
+          found.from, found.to));
   } else if (simulated.is_given_up) {
     result.lines.emplace_back("note: no simulation beside this run, as it needs more steps than load/max_steps");
   } else if (simulated.run.ending == sim::Ending::kViolation) {

@@ -28,9 +28,12 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     for (const faults::CrashFault& crash : config.plan.crashes)
       if (!is_durable_ || !crash.restart_at_tick) trusted_.erase(crash.process);
     config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
-    if (store.churn && store.churn->downtime) returning_ = store.churn->processes;
-    for (const faults::CrashFault& crash : store.faults.crashes)
-      if (crash.restart_at_tick) returning_.insert(crash.process);
+    if (store.churn && store.churn->downtime)
+      store.churn->processes.for_each([this](ProcessId process) { last_return_[process] = HUGE_VAL; });
+    for (const faults::CrashFault& crash : store.faults.crashes) {
+      double& last = last_return_[crash.process];
+      if (crash.restart_at_tick) last = std::max(last, 1e9 * seconds_at(store, crash.restart_at_tick->count));
+    }
   }
 
   LoadedRun run() {
@@ -65,7 +68,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   void see_crash(ProcessId self, std::uint64_t now) final {
-    const bool returns = is_killing_ ? is_planned(self, sim::Agenda::Kind::kRestart) : returning_.contains(self);
+    const bool returns =
+        is_killing_ ? is_planned(self, sim::Agenda::Kind::kRestart) : last_return_[self] > nanos_of(now);
     if (trusted_.contains(self) && !(is_durable_ && returns))
       surprises_.push_back({self, Ticks{1}, returns ? std::optional(Ticks{2}) : std::nullopt});
     forget(self, nanos_of(now));
@@ -149,8 +153,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   std::vector<Kill> armed_kills_;
   std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
   bool is_durable_;
-  ProcessSet trusted_;    // the monitor expects them never to crash, so the run ends if one does
-  ProcessSet returning_;  // after churn or a planned crash
+  ProcessSet trusted_;                       // the monitor expects them never to crash, so the run ends if one does
+  std::map<ProcessId, double> last_return_;  // after churn or a planned crash
   bool is_killing_ = false;
   std::vector<TimedEvent> kills_;
   std::vector<faults::CrashFault> surprises_;

@@ -218,12 +218,13 @@ PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan
 }
 
 // The plan as the monitor is told it: the crashes that were `seen`, and the others only if it `expects_all`.
-faults::FaultPlan expected_faults(faults::FaultPlan plan, std::span<const faults::CrashFault> seen, bool expects_all) {
+faults::FaultPlan expected_faults(const Experiment& store, std::span<const faults::CrashFault> seen, bool expects_all) {
+  faults::FaultPlan plan = store.faults;
   if (!expects_all) {
     std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) {
       return std::ranges::count(seen, crash.process, &faults::CrashFault::process) == 0;
     });
-    plan.churned = {};
+    if (!has_durable_churn(store)) plan.churned = {};
   }
   for (const faults::CrashFault& crash : seen) {
     const auto is_alike = [&](const faults::CrashFault& known) {
@@ -274,19 +275,24 @@ LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::
   return run_load_plan(store, {load, has_timed_faults(store), tolerance}, seed, stop);
 }
 
-// A monitor ignores a process that crashes and keeps nothing (experiment/engines/before_crashes.hpp). So the run first
-// trusts everybody, and begins again whenever a trusted process crashes. Only its monitor differs each time.
+bool has_durable_churn(const Experiment& experiment) {
+  return experiment.churn && experiment.churn->downtime && find_protocol(experiment).has_durable;
+}
+
+// A monitor may ignore a process that crashes (experiment/engines/before_crashes.hpp). So the run first trusts
+// everybody, and begins again whenever a trusted process crashes. Only its monitor differs each time.
 LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
-  const bool judges_until_crashes = !plan.repeats_real_run && !find_protocol(store).has_durable;
+  const bool judges_until_crashes = !plan.repeats_real_run;
   for (std::vector<faults::CrashFault> seen;;) {
     const bool expects_all = !judges_until_crashes || seen.size() >= kJudgedCrashes;
-    const faults::FaultPlan expected = expected_faults(store.faults, seen, expects_all);
+    const faults::FaultPlan expected = expected_faults(store, seen, expects_all);
     LoadedRun result = run_expecting(expected, store, plan, seed, stop);
     const bool is_whole = result.surprises.empty();
     if (!is_whole && (result.run.broken.bits & result.judged.bits) != 0) result.run.ending = sim::Ending::kViolation;
     if (is_whole || result.run.ending == sim::Ending::kViolation || stop) {
-      if (judges_until_crashes) result.crashed = expected.crashes.size() + expected.churned.size();
+      const std::size_t churned = has_durable_churn(store) ? 0 : expected.churned.size();
+      if (judges_until_crashes && expects_all) result.crashed = expected.crashes.size() + churned;
       return result;
     }
     seen.insert(seen.end(), result.surprises.begin(), result.surprises.end());

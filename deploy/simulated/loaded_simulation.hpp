@@ -18,7 +18,7 @@ struct LoadedRun {
   std::vector<TimedEvent> kills = {};
   // Crashes that the monitor did not expect, and that ended the run. Their ticks mean nothing.
   std::vector<faults::CrashFault> surprises = {};
-  std::size_t crashed = 0;  // processes that keep nothing
+  std::size_t crashed = 0;  // processes that the monitor had to expect, if it could not trust all in turn
   // Under load, of the server with the most.
   double cpu_share = 0;
   double disk_share = 0;
@@ -29,6 +29,9 @@ struct LoadedRun {
 
 // Whether one of them is "eventually always".
 bool has_settling(std::span<const PropertyInfo> properties, PropertySet some);
+
+// Whether processes come back from churn with their state. The monitor hears them, but never counts them as correct.
+bool has_durable_churn(const Experiment& experiment);
 
 // The same arguments give the same result. REQUIRES: `store` is the experiment of a store, and no client is faulty.
 LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,

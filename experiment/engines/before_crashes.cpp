@@ -10,6 +10,21 @@
 namespace parley::cli {
 namespace {
 
+// A process with durable state stays correct through a planned restart.
+bool makes_faulty(const Experiment& experiment, const faults::CrashFault& crash) {
+  return !crash.restart_at_tick || !find_protocol(experiment).has_durable;
+}
+
+// Those that the monitor ignores, and those that it hears without counting them as correct.
+ProcessSet crashing_in(const Experiment& experiment, const world::Trace& trace) {
+  ProcessSet crashing = experiment.faults.churned;
+  for (const std::uint32_t process : trace.faulty) crashing.insert(ProcessId{process});
+  for (const faults::CrashFault& crash : experiment.faults.crashes)
+    if (makes_faulty(experiment, crash)) crashing.insert(crash.process);
+  for (const faults::ByzantineFault& fault : experiment.faults.byzantine) crashing.erase(fault.process);
+  return crashing;
+}
+
 // In microseconds, as the ticks of a real run's steps are; none if only deploy/kills says when. The launcher draws
 // churn from the run's seed (deploy/cluster/local_cluster.cpp).
 std::optional<double> time_of_first_crash(const Experiment& experiment, const world::Trace& trace, ProcessId process) {
@@ -19,7 +34,7 @@ std::optional<double> time_of_first_crash(const Experiment& experiment, const wo
   std::optional<double> first;
   const auto add = [&](std::uint64_t tick) { first = std::min(first.value_or(in_micros(tick)), in_micros(tick)); };
   for (const faults::CrashFault& crash : experiment.faults.crashes)
-    if (crash.process == process) add(crash.at_tick.count);
+    if (crash.process == process && makes_faulty(experiment, crash)) add(crash.at_tick.count);
   if (!experiment.churn || !experiment.churn->processes.contains(process) || trace.steps.empty()) return first;
   sim::ChurnClock churn(*experiment.churn, experiment.joins, Rng::stream(trace.seed, 2));
   std::uint64_t tick = churn.next_tick();
@@ -31,13 +46,14 @@ std::optional<double> time_of_first_crash(const Experiment& experiment, const wo
 }
 
 // How many steps the run has before this process crashes; 0 if it took none. It may have been idle for long by then.
-std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process, double crash_time) {
+std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, double crash_time, bool survives_restarts) {
   std::size_t end = 0;
   for (std::size_t at = 0; at < trace.steps.size(); ++at) {
     const world::TraceStep& step = trace.steps[at];
     if (step.process != process) continue;
-    if (step.kind == world::EventKind::kCrash || step.kind == world::EventKind::kRestart) break;
-    end = at + 1;
+    const bool is_break = step.kind == world::EventKind::kCrash || step.kind == world::EventKind::kRestart;
+    if (is_break && !survives_restarts) break;
+    if (step.kind != world::EventKind::kCrash) end = at + 1;
   }
   while (end > 0 && end < trace.steps.size() && trace.steps[end].process != process &&
          static_cast<double>(trace.steps[end].tick) < crash_time)
@@ -81,18 +97,20 @@ void name_unjudged(std::size_t crashes, VerbResult& result) {
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
   if (trace.engine != "node") return;
-  if (experiment.churn && !find_protocol(experiment).has_durable)
-    add_scope({{}, {}, {{"churn", "what a process has output counts only until it first leaves"}}}, result);
+  const bool is_durable = find_protocol(experiment).has_durable;
+  world::Scope scope;
+  scope.limit("churn", experiment.churn.has_value(),
+              is_durable ? "a process counts as correct only until it first leaves"
+                         : "what a process has output counts only until it first leaves");
+  if (!scope.limits.empty()) add_scope(scope, result);
   std::multimap<std::size_t, std::uint32_t, std::greater<>> crashed;
   bool has_unknown_time = false;
-  for (const std::uint32_t process : trace.faulty) {
-    const bool is_byzantine =
-        std::ranges::count(experiment.faults.byzantine, ProcessId{process}, &faults::ByzantineFault::process) > 0;
-    if (is_byzantine) continue;
-    const std::optional<double> time = time_of_first_crash(experiment, trace, ProcessId{process});
-    crashed.emplace(end_of_first_life(trace, process, time.value_or(0)), process);
+  crashing_in(experiment, trace).for_each([&](ProcessId process) {
+    const std::optional<double> time = time_of_first_crash(experiment, trace, process);
+    const bool survives_restarts = is_durable && !experiment.faults.churned.contains(process);
+    crashed.emplace(end_of_life(trace, process.value, time.value_or(0), survives_restarts), process.value);
     has_unknown_time |= !time;
-  }
+  });
   crashed.erase(0);
   if (crashed.empty()) return;
   Experiment earlier = experiment;
@@ -119,11 +137,13 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
 void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
                              VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
   const ProtocolEntry& entry = find_protocol(experiment);
-  if (entry.has_durable || experiment.only_measures) return;
-  if (experiment.churn) add_scope({{}, {}, {{"churn", "outputs of processes under churn are not judged"}}}, result);
+  if (experiment.only_measures) return;
+  const char* const churned =
+      entry.has_durable ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
+  if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);
   std::map<std::uint64_t, std::uint32_t, std::greater<>> crashed;
   for (const faults::CrashFault& crash : experiment.faults.crashes)
-    if (crash.at_tick.count > 1) crashed[crash.at_tick.count] = crash.process.value;
+    if (crash.at_tick.count > 1 && makes_faulty(experiment, crash)) crashed[crash.at_tick.count] = crash.process.value;
   name_unjudged(crashed.size(), result);
   while (crashed.size() > kJudgedCrashes) crashed.erase(crashed.begin());
   Experiment earlier = experiment;

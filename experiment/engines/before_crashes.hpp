@@ -1,5 +1,5 @@
-// A monitor ignores a process that crashes and keeps nothing. But up to its crash, the run is also one in which it
-// never crashes, and a safety property that fails there has failed for good.
+// A monitor does not count a process as correct if it crashes for good, or crashes and keeps nothing. But up to its
+// crash, the run is also one in which it never crashes, and a safety property that fails there has failed for good.
 #pragma once
 
 #include "experiment/modules/protocol_entry.hpp"
@@ -7,6 +7,8 @@
 namespace parley::cli {
 
 inline constexpr std::size_t kJudgedCrashes = 8;  // each costs the run again
+
+inline constexpr const char* kChurnedAreNotCorrect = "processes under churn do not count as correct";
 
 // Adds a limit to the scope if there were more.
 void name_unjudged(std::size_t crashes, VerbResult& result);

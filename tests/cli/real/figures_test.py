@@ -68,6 +68,16 @@ class Verdicts(RealCase):
             self.result(status, f"up --source {HERE}/claims.py --time-limit 3", claims)
             self.assertEqual(self.verdicts["one_answers"], "violated" if status else "holds")
 
+    def test_a_durable_process_is_correct_until_it_crashes_for_good(self):
+        load = {"rate": 20, "warm_up": 0, "seconds": 2, "processes": [2]}
+        crashes = [{"process": 0, "at_tick": 20, "restart_at_tick": 30}, {"process": 0, "at_tick": 120}]
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "deploy": {"tick_ms": 10}, "faults": {"crashes": crashes}}
+        for verb in ("simulate --set max_ticks=300", "load --set load/simulated=true", "up --time-limit 2"):
+            for status, delay in ((1, 50), (0, 180)):
+                with self.subTest(verb=verb, delay=delay):
+                    experiment = plan | {"parameters": {"delay": delay}, "load": load}
+                    self.result(status, f"{verb} --source {HERE}/take_over.py", experiment)
+
     def test_churn_that_has_not_come_hides_nothing(self):
         claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"delay": 20}, "deploy": {"tick_ms": 10}}
         source = f"--source {HERE}/claims.py"
