@@ -1,4 +1,4 @@
-// What the monitor of channels with commitments forgives. A pass must name it, since a node may have lost money.
+// What the monitors of routed payments forgive. A pass must name it, since a node may have lost money.
 #pragma once
 
 #include "experiment/experiment.hpp"

@@ -86,18 +86,17 @@ std::optional<Reason> objection(const Step& step, const Htlc& htlc) {
 // `arc` leaves this node.
 void close_by_force(const Step& step, ArcId arc) {
   if (std::exchange(step.sending(arc).is_closed, true)) return;
-  step.context.emit(problems::ForcedClose{step.graph.head(arc), arc / 2});
+  step.context.emit(problems::ForcedClose{step.graph.head(arc), arc / 2, has_claim(step.node, opposite(arc))});
   step.tally(&NodeRow::forced_closes);
 }
 
 // A confirmed claim has closed its channel, even if the peer has settled the HTLC meanwhile.
 void on_claimed(const Step& step, const Fulfil& claim) {
   const ArcId arc = claim.id.arc;
-  if (arc >= step.graph.arcs()) return;
-  if (step.graph.head(arc) == step.self) {
+  if (step.node.accepted.contains(claim.id)) {
     close_by_force(step, opposite(arc));
-    if (step.node.accepted.contains(claim.id)) remove_accepted(step, claim.id, true);
-  } else if (step.graph.tail(arc) == step.self) {
+    remove_accepted(step, claim.id, true);
+  } else if (arc < step.graph.arcs() && step.graph.tail(arc) == step.self) {
     step.sending(arc).is_closed = true;
     if (step.node.offered.contains(claim.id))
       on_paid(step, remove_offered(step, claim.id), claim.preimage, claim.shares);
@@ -131,9 +130,10 @@ void time_out_offered(const Step& step) {
 
 void claim_on_chain(const Step& step, const Accepted& accepted) {
   Claim claim{accepted.htlc, *accepted.preimage, accepted.shares};
-  if (!step.config.chain.is_raced()) return step.context.send(chain_of(step.config), std::move(claim));
-  // At once, or a peer that settles just too late could empty this node's wallet with one HTLC after another.
+  // At once: the node may never see the block that confirms the claim. And a peer that settles just too late could
+  // empty this node's wallet with one HTLC after another.
   close_by_force(step, opposite(accepted.htlc.statement().id.arc));
+  if (!step.config.chain.is_raced()) return step.context.send(chain_of(step.config), std::move(claim));
   const Height expiry = accepted.htlc.statement().expiry;
   const Height late = std::max(step.node.height + step.config.claim_deadline, expiry) - expiry;
   step.context.send(chain_of(step.config), Bid{std::move(claim), bid_after(step, late)});
@@ -163,6 +163,11 @@ void meet_deadlines(const Step& step) {
 }
 
 }  // namespace
+
+bool has_claim(const Node& node, ArcId arc) {
+  return std::ranges::any_of(node.accepted,
+                             [&](const auto& one) { return one.first.arc == arc && one.second.preimage; });
+}
 
 void remove_accepted(const Step& step, HtlcId id, bool is_paid) {
   const auto entry = step.node.accepted.extract(id);

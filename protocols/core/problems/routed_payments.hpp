@@ -49,6 +49,7 @@ struct RelayEnded {
 struct ForcedClose {
   ProcessId peer;
   std::uint32_t channel = 0;  // both ends give the same number, which tells parallel channels apart
+  bool has_claim = true;      // it has a preimage for that channel; otherwise NoTimeToWait is no cause
 };
 // A node has learned of a claim so late that it cannot wait for the peer's answer. That is a cause for closing.
 struct NoTimeToWait {
@@ -133,7 +134,8 @@ struct RoutedPayments {
   }
   void note(ProcessId who, const ForcedClose& close) {
     closed.insert({std::min(who, close.peer).value, std::max(who, close.peer).value, close.channel});
-    if (is_timely && correct.contains(who) && correct.contains(close.peer) && !excused.contains({who, close.peer}))
+    const bool has_cause = close.has_claim && excused.contains({who, close.peer});
+    if (is_timely && correct.contains(who) && correct.contains(close.peer) && !has_cause)
       violate(kNoForcedClose, name_of(who) + " has to close its channel with the correct node " + name_of(close.peer));
   }
   void note(ProcessId who, const NoTimeToWait& cause) { excused.emplace(who, cause.peer); }

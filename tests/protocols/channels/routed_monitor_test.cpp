@@ -25,5 +25,14 @@ TEST(RoutedMonitor, AnAbsenceExcusesOnlyThePaymentsOfThatNode) {
   EXPECT_TRUE(misses_an_end(ProcessId{1}, ProcessId{2}));
 }
 
+TEST(RoutedMonitor, ALatePreimageExcusesOnlyACloseWithAClaim) {
+  for (const bool has_claim : {false, true}) {
+    problems::RoutedPayments monitor{ProcessSet::first(kNodes)};
+    monitor.observe(ProcessId{0}, problems::NoTimeToWait{ProcessId{1}});
+    monitor.observe(ProcessId{0}, problems::ForcedClose{ProcessId{1}, 0, has_claim});
+    EXPECT_EQ(monitor.broken().empty(), has_claim);
+  }
+}
+
 }  // namespace
 }  // namespace parley::lightning_routed
