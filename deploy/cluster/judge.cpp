@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "deploy/cluster/crash_steps.hpp"
 #include "deploy/cluster/replicas.hpp"
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/cluster/timed_faults.hpp"
@@ -60,6 +61,7 @@ class RunJudge {
     if (trace.steps.empty() && !run_.failure.empty() && tally_.failures.empty()) throw EnvironmentError(run_.failure);
     if (trace.experiment != experiment_.document || experiment_.churn) run_.files.record_faults(trace);
     count_forgetful(entry_, trace);
+    place_crashes(run_.faults, trace);
     as_run_ = with_recorded_faults(experiment_, trace);
     result_ = entry_.replay(as_run_, trace);
     if (keeps_trace() || !tally_.failures.empty()) {

@@ -94,9 +94,15 @@ void name_unjudged(std::size_t crashes, VerbResult& result) {
   add_scope(scope, result);
 }
 
+void name_stopping_strategies(const Experiment& experiment, VerbResult& result) {
+  if (std::ranges::none_of(experiment.faults.byzantine, faults::only_stops)) return;
+  add_scope({{}, {}, {{"crash_strategy", "a server with the strategy crash never counts as correct"}}}, result);
+}
+
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
   if (trace.engine != "node") return;
+  name_stopping_strategies(experiment, result);
   const bool is_durable = find_protocol(experiment).has_durable;
   world::Scope scope;
   scope.limit("churn", experiment.churn.has_value(),
@@ -138,6 +144,7 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
                              VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
   const ProtocolEntry& entry = find_protocol(experiment);
   if (experiment.only_measures) return;
+  name_stopping_strategies(experiment, result);
   const char* const churned =
       entry.has_durable ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
   if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);

@@ -13,6 +13,9 @@ inline constexpr const char* kChurnedAreNotCorrect = "processes under churn do n
 // Adds a limit to the scope if there were more.
 void name_unjudged(std::size_t crashes, VerbResult& result);
 
+// Adds a limit if a strategy stops a server. Its time is not planned, so the run cannot be judged up to it.
+void name_stopping_strategies(const Experiment& experiment, VerbResult& result);
+
 // Adds what a real run violates before each such crash. `replay` must not call this again.
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);

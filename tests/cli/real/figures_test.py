@@ -78,6 +78,13 @@ class Verdicts(RealCase):
                     experiment = plan | {"parameters": {"delay": delay}, "load": load}
                     self.result(status, f"{verb} --source {HERE}/take_over.py", experiment)
 
+    def test_a_killed_process_is_down_although_churn_was_to_take_it_later(self):
+        deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 50}]}
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 150}, "deploy": deploy}
+        plan["churn"] = {"processes": [0], "lifetime": 10**6}
+        self.result(0, f"up --time-limit 2 --source {HERE}/take_over.py", plan)
+        self.assertEqual((self.verdicts["one_leader"], self.verdicts["one_has_a_term"]), ("holds", "holds"))
+
     def test_churn_that_has_not_come_hides_nothing(self):
         claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"delay": 20}, "deploy": {"tick_ms": 10}}
         source = f"--source {HERE}/claims.py"

@@ -1,6 +1,6 @@
 """Process 0 leads at once, and process 1 takes over after `delay` without asking. Both have durable state."""
 
-from parley import Durable, Id, Monitor, Node, Parameter, always, message
+from parley import Durable, Id, Monitor, Node, Parameter, always, each_pair, message
 from parley.problems import OfferedRequest
 
 
@@ -39,3 +39,8 @@ class Candidate(Node):
 
     def on_request(self, sender: Id, request: OfferedRequest) -> None:
         self.emit(request)
+
+    @each_pair
+    def one_has_a_term(self, other: "Candidate") -> bool:
+        """No two processes that are up have led."""
+        return self.id == other.id or not (self.term and other.term)
