@@ -75,6 +75,11 @@ void on_close(const Config& config, Chain& chain, ProcessId from, const Close& c
 
 void mine(const Config& config, Chain& chain, Context<Protocol>& context) {
   if (chain.race) fill_block(config, chain);
+  const auto report_close = [&](ArcId arc) {  // which leaves the closer
+    context.emit(problems::ClosedOnChain{config.channels.tail(arc), config.channels.head(arc), arc / 2});
+  };
+  for (const Fulfil& claim : chain.next.claims) report_close(opposite(claim.id.arc));
+  for (const HtlcId id : listed(chain.next.timeouts)) report_close(id.arc);
   if (chain.next.height == chain.deadline) return pay_out(config, chain, context);
   context.multicast(chain.open, chain.next);
   chain.next = {chain.next.height + 1};

@@ -86,11 +86,10 @@ std::optional<Reason> objection(const Step& step, const Htlc& htlc) {
 // `arc` leaves this node.
 void close_by_force(const Step& step, ArcId arc) {
   if (std::exchange(step.sending(arc).is_closed, true)) return;
-  step.context.emit(problems::ForcedClose{step.graph.head(arc), arc / 2, has_claim(step.node, opposite(arc))});
+  step.context.emit(problems::ForcedClose{step.graph.head(arc), arc / 2, claims_on(step.node, opposite(arc))});
   step.tally(&NodeRow::forced_closes);
 }
 
-// A confirmed claim has closed its channel, even if the peer has settled the HTLC meanwhile.
 void on_claimed(const Step& step, const Fulfil& claim) {
   const ArcId arc = claim.id.arc;
   if (step.node.accepted.contains(claim.id)) {
@@ -164,9 +163,11 @@ void meet_deadlines(const Step& step) {
 
 }  // namespace
 
-bool has_claim(const Node& node, ArcId arc) {
-  return std::ranges::any_of(node.accepted,
-                             [&](const auto& one) { return one.first.arc == arc && one.second.preimage; });
+std::vector<std::uint64_t> claims_on(const Node& node, ArcId arc) {
+  std::vector<std::uint64_t> claims;
+  for (const auto& [id, accepted] : node.accepted)
+    if (id.arc == arc && accepted.preimage) claims.push_back(id.number);
+  return claims;
 }
 
 void remove_accepted(const Step& step, HtlcId id, bool is_paid) {
@@ -249,7 +250,7 @@ void fulfil(const Step& step, HtlcId id, const Preimage& preimage, const Shares&
   found->second.shares = shares;
   found->second.blocks_waited.reset();
   if (found->second.htlc.statement().expiry <= step.node.height + grace_of(step.config) + step.claim_blocks)
-    step.context.emit(problems::NoTimeToWait{step.graph.tail(id.arc)});
+    step.context.emit(problems::NoTimeToWait{step.graph.tail(id.arc), id.arc / 2, id.number});
   step.context.send(step.graph.tail(id.arc), Fulfil{id, preimage, shares});
 }
 

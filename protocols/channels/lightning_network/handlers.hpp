@@ -35,8 +35,8 @@ void on_settle(const Step& step, ProcessId from, const Settle& message);
 void on_fail(const Step& step, ProcessId from, const Fail& message);
 void on_block(const Step& step, const Block& block);
 void close_if_idle(const Step& step);
-// Whether the node has the preimage of an open HTLC on this arc, which enters it.
-bool has_claim(const Node& node, ArcId arc);
+// The numbers of the open HTLCs on this arc, which enters the node, whose preimages it has.
+std::vector<std::uint64_t> claims_on(const Node& node, ArcId arc);
 // For a channel that learns of outcomes in another way. REQUIRES: the node has that HTLC.
 void remove_accepted(const Step& step, HtlcId id, bool is_paid);
 Offered remove_offered(const Step& step, HtlcId id);

@@ -45,7 +45,7 @@ struct PaidOut {
 };
 using Output = std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut,
                             problems::InvoicePaid, problems::InvoiceIncome, problems::RelayEnded, problems::ForcedClose,
-                            problems::NoTimeToWait, PaymentRow, NodeRow>;
+                            problems::NoTimeToWait, PaymentRow, NodeRow, problems::ClosedOnChain>;
 
 struct RoutedFunds {
   enum Property : std::uint8_t { kConservation, kNoHonestLoss, kPayment, kPaymentsEnd, kSettlement, kFirstRouted };

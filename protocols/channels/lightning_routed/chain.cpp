@@ -53,11 +53,16 @@ void spend_output(const Config& config, Ledger& ledger, Height height, ProcessId
   pay(config, ledger, height, sender, output.amount);
 }
 
-void confirm(const Config& config, Block& block, ProcessId sender, const Transaction& transaction) {
+void confirm(Step& step, Block& block, ProcessId sender, const Transaction& transaction) {
+  const Config& config = step.config;
   if (const auto* spend = std::get_if<Spend>(&transaction.action))
     return spend_output(config, block.ledgers.at(transaction.channel), block.height, sender, *spend);
   const auto& commitment = std::get<Close>(transaction.action).commitment;
   publish(config, block, sender, commitment ? commitment->statement() : opening_of(config, transaction.channel));
+  if (block.is_last_call) return;  // then all channels close
+  const ArcId arc = 2 * transaction.channel;
+  const ProcessId peer = step.graph.tail(arc) == sender ? step.graph.head(arc) : step.graph.tail(arc);
+  step.reports.emplace_back(problems::ClosedOnChain{sender, peer, transaction.channel});
 }
 
 void announce(Step& step, const Chain& chain) {
@@ -102,7 +107,7 @@ void mine(Step& step, Chain& chain) {
   }
   ++block.height;
   for (const auto& entry : chain.mempool.mine(rules_of(config), block.height))
-    if (entry.transaction) confirm(config, block, entry.sender, *entry.transaction);
+    if (entry.transaction) confirm(step, block, entry.sender, *entry.transaction);
   announce(step, chain);
 }
 

@@ -121,8 +121,8 @@ void stop_using(const Link& link) {
 
 void close_by_force(const Link& link) {
   stop_using(link);
-  const bool has_claim = network::has_claim(link.step.node().router, channels::opposite(link.arc));
-  link.step.reports.emplace_back(problems::ForcedClose{link.peer, channel_of(link.arc), has_claim});
+  link.step.reports.emplace_back(problems::ForcedClose{
+      link.peer, channel_of(link.arc), network::claims_on(link.step.node().router, channels::opposite(link.arc))});
   if (auto& row = link.step.node().router.row) ++row->forced_closes;
 }
 

@@ -49,15 +49,25 @@ struct RelayEnded {
 struct ForcedClose {
   ProcessId peer;
   std::uint32_t channel = 0;  // both ends give the same number, which tells parallel channels apart
-  bool has_claim = true;      // it has a preimage for that channel; otherwise NoTimeToWait is no cause
+  std::vector<std::uint64_t> claims = {};  // the numbers of the HTLCs that it can claim in that channel
 };
-// A node has learned of a claim so late that it cannot wait for the peer's answer. That is a cause for closing.
+// A node has learned of a claim so late that it cannot wait for the peer's answer. That is a cause for closing, for as
+// long as the HTLC is open.
 struct NoTimeToWait {
   ProcessId peer;
+  std::uint32_t channel = 0;
+  std::uint64_t claim = 0;
+};
+// From the chain: it has confirmed what only a forced close publishes. This shows a close that its node did not report.
+struct ClosedOnChain {
+  ProcessId closer;
+  ProcessId peer;
+  std::uint32_t channel = 0;
 };
 // From the chain: no funds move after this.
 struct AllSettled {};
-using RoutedOutput = std::variant<InvoicePaid, InvoiceIncome, RelayEnded, ForcedClose, NoTimeToWait, AllSettled>;
+using RoutedOutput =
+    std::variant<InvoicePaid, InvoiceIncome, RelayEnded, ForcedClose, NoTimeToWait, AllSettled, ClosedOnChain>;
 
 // Funds are compared only at the end, because reports of different nodes may be observed in any order.
 struct RoutedPayments {
@@ -94,7 +104,7 @@ struct RoutedPayments {
   ProcessSet correct;
   bool is_timely = true;  // every message arrives before its sender gives up; otherwise any close may have a cause
   std::map<InvoiceId, Account> accounts = {};
-  std::set<std::pair<ProcessId, ProcessId>> excused = {};  // a node, and a peer that it cannot wait for
+  std::set<std::array<std::uint64_t, 4>> excused = {};  // a node, its peer, their channel, and a claim that cannot wait
   std::set<std::array<std::uint32_t, 3>> closed = {};      // by force: the lower node, the higher, and the channel
   PropertySet exercised = {};
   PropertySet violations = {};
@@ -133,12 +143,20 @@ struct RoutedPayments {
     relay.has_locked_funds = true;
   }
   void note(ProcessId who, const ForcedClose& close) {
-    closed.insert({std::min(who, close.peer).value, std::max(who, close.peer).value, close.channel});
-    const bool has_cause = close.has_claim && excused.contains({who, close.peer});
+    closed.insert(key_of(who, close.peer, close.channel));
+    const bool has_cause = std::ranges::any_of(close.claims, [&](std::uint64_t claim) {
+      return excused.contains({who.value, close.peer.value, close.channel, claim});
+    });
     if (is_timely && correct.contains(who) && correct.contains(close.peer) && !has_cause)
       violate(kNoForcedClose, name_of(who) + " has to close its channel with the correct node " + name_of(close.peer));
   }
-  void note(ProcessId who, const NoTimeToWait& cause) { excused.emplace(who, cause.peer); }
+  void note(ProcessId who, const NoTimeToWait& cause) {
+    excused.insert({who.value, cause.peer.value, cause.channel, cause.claim});
+  }
+  void note(ProcessId /*who*/, const ClosedOnChain& close) {
+    if (correct.contains(close.closer) && !closed.contains(key_of(close.closer, close.peer, close.channel)))
+      note(close.closer, ForcedClose{close.peer, close.channel});
+  }
   void note(ProcessId /*who*/, const AllSettled& /*end*/) {
     for (const auto& [invoice, account] : std::exchange(accounts, {})) {
       if (account.is_due && account.income < invoice.amount)
@@ -161,6 +179,9 @@ struct RoutedPayments {
   }
 
  private:
+  static std::array<std::uint32_t, 3> key_of(ProcessId one, ProcessId other, std::uint32_t channel) {
+    return {std::min(one, other).value, std::max(one, other).value, channel};
+  }
   static std::string name_of(ProcessId node) { return 'p' + std::to_string(node.value); }
   static std::string shortfall(const std::string& loser, std::uint64_t got, std::uint64_t due) {
     return loser + " gets " + std::to_string(got) + " of the " + std::to_string(due);

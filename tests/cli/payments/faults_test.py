@@ -38,7 +38,20 @@ TWICE = Edit(
        step.node.payments.erase(number);
        if (BUG && ended.result.delivered > 0 && ended.result.attempts > 1) start_payment(step, ended.invoice);""",
 )
-OTHERS = {"policy": POLICY, "upfront": UPFRONT, "forgetful": FORGETFUL, "twice": TWICE, "waived": WAIVED}
+HASTY = Edit(
+    "channel.cpp",
+    "  step.context.send(step.graph.tail(id.arc), Fulfil{id, preimage, shares});",
+    """if (BUG) step.context.send(chain_of(step.config), Claim{found->second.htlc, preimage, shares});
+       step.context.send(step.graph.tail(id.arc), Fulfil{id, preimage, shares});""",
+)
+OTHERS = {
+    "policy": POLICY,
+    "upfront": UPFRONT,
+    "forgetful": FORGETFUL,
+    "twice": TWICE,
+    "waived": WAIVED,
+    "hasty": HASTY,
+}
 EDITS = {bug.name: bug for bug in THEFTS} | {
     name: Bug("lightning_network", name, number, "", "", (edit,))
     for number, (name, edit) in enumerate((FAULTS | OTHERS).items(), len(THEFTS) + 1)
@@ -99,6 +112,7 @@ class Faults(PaymentCase):
         verdicts = self.edited("forgetful", 1, "attack e.json --budget 200000")
         self.assertEqual((verdicts["no_forced_close"], verdicts["no_honest_loss"]), ("violated", "violated"))
         self.assertIn("p1 loses", self.said)
+        self.assertEqual(self.edited("hasty", 1, "simulate e.json")["no_forced_close"], "violated")
         self.experiment({"t": 1, "properties": ["no_honest_loss"]}, **run)
         self.edited("unchecked_fee", 1, "attack e.json --budget 200000")
         for line in ("simulate e.json", "replay out/simulate-violation.trace.jsonl"):

@@ -25,12 +25,25 @@ TEST(RoutedMonitor, AnAbsenceExcusesOnlyThePaymentsOfThatNode) {
   EXPECT_TRUE(misses_an_end(ProcessId{1}, ProcessId{2}));
 }
 
-TEST(RoutedMonitor, ALatePreimageExcusesOnlyACloseWithAClaim) {
-  for (const bool has_claim : {false, true}) {
+TEST(RoutedMonitor, ALatePreimageExcusesOnlyACloseWhileItsHtlcIsOpen) {
+  const auto is_excused = [](const problems::ForcedClose& close) {
     problems::RoutedPayments monitor{ProcessSet::first(kNodes)};
-    monitor.observe(ProcessId{0}, problems::NoTimeToWait{ProcessId{1}});
-    monitor.observe(ProcessId{0}, problems::ForcedClose{ProcessId{1}, 0, has_claim});
-    EXPECT_EQ(monitor.broken().empty(), has_claim);
+    monitor.observe(ProcessId{0}, problems::NoTimeToWait{ProcessId{1}, 0, 7});
+    monitor.observe(ProcessId{0}, close);
+    monitor.observe(ProcessId{kNodes}, problems::ClosedOnChain{ProcessId{0}, close.peer, close.channel});
+    return monitor.broken().empty();
+  };
+  EXPECT_TRUE(is_excused({ProcessId{1}, 0, {6, 7}}));
+  EXPECT_FALSE(is_excused({ProcessId{1}, 0, {}}));
+  EXPECT_FALSE(is_excused({ProcessId{1}, 0, {8}}));
+  EXPECT_FALSE(is_excused({ProcessId{1}, 1, {7}}));
+}
+
+TEST(RoutedMonitor, TheChainShowsACloseThatACorrectNodeHasNotReported) {
+  for (const std::uint32_t closer : {0U, 2U}) {
+    problems::RoutedPayments monitor{ProcessSet::first(2)};
+    monitor.observe(ProcessId{kNodes}, problems::ClosedOnChain{ProcessId{closer}, ProcessId{1}});
+    EXPECT_EQ(monitor.broken().empty(), closer == 2);
   }
 }
 
