@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "deploy/cluster/crash_steps.hpp"
 #include "deploy/cluster/replicas.hpp"
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/cluster/timed_faults.hpp"
@@ -59,9 +58,16 @@ class RunJudge {
   void replay_trace(tcp::MergedTrace& merged) {
     world::Trace& trace = merged.trace;
     if (trace.steps.empty() && !run_.failure.empty() && tally_.failures.empty()) throw EnvironmentError(run_.failure);
-    if (trace.experiment != experiment_.document || experiment_.churn) run_.files.record_faults(trace);
+    // Traces that reach their limit together show no gap in each other, but the nodes count their steps.
+    const std::uint64_t limit = experiment_.deploy.trace_mib << 20;
+    const bool outran =
+        limit > 0 && run_.files.trace_bytes() >= limit && counter("steps") > static_cast<double>(trace.steps.size());
+    is_trace_cut_ = merged.unsent > 0 || outran;
+    trace.dates_crashes = !is_trace_cut_;
+    if (trace.experiment != experiment_.document || experiment_.churn || run_.kills > 0 ||
+        !experiment_.faults.crashes.empty())
+      run_.files.record_faults(trace);
     count_forgetful(entry_, trace);
-    place_crashes(run_.faults, trace);
     as_run_ = with_recorded_faults(experiment_, trace);
     result_ = entry_.replay(as_run_, trace);
     if (keeps_trace() || !tally_.failures.empty()) {
@@ -108,16 +114,11 @@ class RunJudge {
   void judge_coverage(const tcp::MergedTrace& merged) {
     if (run_.failure.empty() && !run_.unfinished.empty())
       result_.verdicts.push_back({"cluster", Verdict::kUnknown, 0, why_ended() + ": " + run_.unfinished});
-    // Traces that reach their limit together show no gap in each other, but the nodes count their steps.
-    const std::size_t steps = merged.trace.steps.size();
-    const std::uint64_t limit = experiment_.deploy.trace_mib << 20;
-    const bool outran = limit > 0 && run_.files.trace_bytes() >= limit && counter("steps") > static_cast<double>(steps);
-    is_trace_whole_ = limit > 0 && merged.unsent == 0 && !outran;
-    if (merged.unsent > 0 || outran)
+    if (is_trace_cut_)
       result_.verdicts.push_back(
           {"trace", Verdict::kUnknown, 0,
            fmt::format("ends at its limit after {} steps: later steps were not checked; see /deploy/trace_mib",
-                       steps)});
+                       merged.trace.steps.size())});
     // With such messages, the run would pass for one with a lossy network.
     if (!experiment_.faults.byzantine.empty()) return;
     for (const auto& [name, what] : {std::pair{"bad_messages", "could not be decoded"},
@@ -156,7 +157,8 @@ class RunJudge {
   void keep_trace(world::Trace trace, const std::string& name) {
     keep_real_run(name, std::move(trace), entry_.properties, result_);
     world::Trace& kept = result_.traces.back().trace;
-    if (tally_.failures.empty() || !kept.violation.empty() || !is_trace_whole_) return;
+    if (tally_.failures.empty() || !kept.violation.empty() || is_trace_cut_ || experiment_.deploy.trace_mib == 0)
+      return;
     kept.failure = tally_.failures.front();
     kept.failure->step.tick = kept.steps.empty() ? 0 : kept.steps.back().tick;
     world::set_violation(kept, kHandlersReturn.name, entry_.properties);
@@ -168,7 +170,7 @@ class RunJudge {
   Experiment as_run_;  // with the faults that the trace records
   ClusterTally tally_;
   VerbResult result_;
-  bool is_trace_whole_ = false;
+  bool is_trace_cut_ = false;
 };
 
 }  // namespace

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 #include <future>
 
-#include "deploy/cluster/crash_steps.hpp"
 #include "deploy/cluster/timed_faults.hpp"
 #include "experiment/engines/whole_time.hpp"
 #include "experiment/interrupt.hpp"
@@ -103,17 +102,12 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
 // The replay has a thread of its own, because churn goes on and agents must keep hearing from their controller.
 ExitStatus LifeCycle::status_so_far() {
   cluster_.fetch_traces();
-  // The times of crashes are collected at the end. Until then any process may be down since its latest step.
-  std::vector<TimedEvent> crashes;
-  for (std::uint32_t id = 0; id < cluster_.files().processes && cluster_.kills() > 0; ++id)
-    crashes.push_back({"crash", id, 0});
   std::future<ExitStatus> decided =
-      std::async(std::launch::async, [this, &crashes, files = cluster_.files(), kills = cluster_.final_kills()] {
+      std::async(std::launch::async, [this, files = cluster_.files(), kills = cluster_.final_kills()] {
         const auto begin = std::chrono::steady_clock::now();
         constexpr std::uint64_t kFixedCost = 1 << 16;  // in bytes, lest a tiny trace make each byte look dear
         const auto bytes = static_cast<double>(files.trace_bytes() + kFixedCost);
-        world::Trace trace = merge_run(files.traces(), experiment_, 1, kills).trace;
-        place_crashes(crashes, trace);
+        const world::Trace trace = merge_run(files.traces(), experiment_, 1, kills).trace;
         VerbResult result = find_protocol(experiment_).replay(with_recorded_faults(experiment_, trace), trace);
         // That check compares the clients' times, and these traces may still be on their hosts' clocks.
         std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });

@@ -118,11 +118,19 @@ void LocalCluster::begin_at(Clock::time_point tick_zero) {
                    false);
 }
 
+void LocalCluster::record_crash(std::uint32_t id) {
+  const auto at = std::exchange(processes_[id].crashed_at, std::nullopt);
+  if (!at) return;
+  const auto tick = static_cast<std::uint64_t>(at->time_since_epoch() / std::chrono::microseconds(1));
+  tcp::record_crash(files().trace_path(id), ProcessId{id}, tick);
+}
+
 // A node counts from its own start, so the usage of a process is the sum over its lives.
 void LocalCluster::retire(std::uint32_t id) {
   Process& process = processes_[id];
   if (!process.child) return;
   process.child->end();
+  record_crash(id);
   read_outputs(id);
   process.usage["cpu_seconds"] += process.child->cpu_seconds();
   for (const char* name : {"bytes_in", "bytes_out", "syncs", "sync_seconds", "signatures", "signatures_off_loop",
@@ -189,6 +197,7 @@ void LocalCluster::give_cue(const std::string& cue) {
   const std::uint32_t id = given.step.process;
   if (given.step.kind != world::EventKind::kCrash || id >= processes_.size() || !is_here(id)) return;
   injected_.push_back({"crash", id, Clock::now(), Clock::now()});
+  processes_[id].crashed_at = Clock::now();
   retire(id);
   spawn(id);
   last_report_ = write_cue_report(given.number, {given.step});
@@ -258,7 +267,10 @@ void LocalCluster::carry_out(const Due& due) {
   }
   if (due.act == Act::kRestart) {
     if (runs && !process.expected_down) return;
-    if (runs && process.failing_since) record("crash");
+    if (runs && process.failing_since) {
+      record("crash");
+      process.crashed_at = now;
+    }
     record("restart");
     process.has_returned = true;
     final_kills_.erase(due.process);
@@ -280,6 +292,7 @@ void LocalCluster::carry_out(const Due& due) {
     return;
   }
   process.child->send_signal(SIGKILL);
+  process.crashed_at = process.crashed_at.value_or(now);
   if (due.is_final)
     final_kills_[due.process] = static_cast<std::uint64_t>(seconds() * 1000) / experiment_.deploy.tick_ms;
   if (due.restart_after_ms)
@@ -302,8 +315,11 @@ void LocalCluster::watch_exits() {
     if (!failure_.empty()) return;  // one at a time
     if (!process.child || !process.child->running()) continue;
     const std::optional<int> status = process.child->poll_exit();
-    if (status && process.failing_since) injected_.push_back({"disk crash", id, *process.failing_since, Clock::now()});
-    if (!status || process.expected_down) continue;
+    if (!status) continue;
+    if (process.failing_since) injected_.push_back({"disk crash", id, *process.failing_since, Clock::now()});
+    if (process.failing_since && !process.crashed_at) process.crashed_at.emplace();  // in the write of its last step
+    record_crash(id);
+    if (process.expected_down) continue;
     failure_ = fmt::format("process {} ended by itself with status {}", id, *status);
     if (const std::string words = last_words(id); !words.empty()) failure_ += ": " + words;
   }

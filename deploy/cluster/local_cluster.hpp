@@ -132,6 +132,7 @@ class LocalCluster : public RunningCluster {
     bool is_hosted = false;  // runs in the process of an earlier node
     nlohmann::json status;
     std::optional<Clock::time_point> failing_since;  // its disk is to end it
+    std::optional<Clock::time_point> crashed_at;     // until its trace has that crash
     std::map<std::string, double> usage;
 
     bool is_before(Stage wanted) const {
@@ -163,6 +164,7 @@ class LocalCluster : public RunningCluster {
   bool is_here(std::uint32_t id) const;
   void spawn(std::uint32_t id);
   void retire(std::uint32_t id);
+  void record_crash(std::uint32_t id);
   std::vector<std::string> disk_faults_of(std::uint32_t id) const;
   void read_outputs(std::uint32_t id);
   void on_output(std::uint32_t id, const std::string& text);

@@ -21,29 +21,30 @@ std::string read_complete_lines(const std::filesystem::path& path) {
   return lines;
 }
 
-std::filesystem::path trace_path(const RunFolder& folder, std::uint32_t id) {
-  return folder.path / fmt::format("node-{}.trace.jsonl", id);
-}
-
 }  // namespace
+
+std::filesystem::path RunFolder::trace_path(std::uint32_t id) const {
+  return path / fmt::format("node-{}.trace.jsonl", id);
+}
 
 std::vector<world::Trace> RunFolder::traces() const {
   std::vector<world::Trace> all;
   for (std::uint32_t id = 0; id < processes; ++id) {
-    std::istringstream lines(read_complete_lines(trace_path(*this, id)));
-    if (!lines.view().empty()) all.push_back(world::parse_trace(lines, trace_path(*this, id).string()));
+    std::istringstream lines(read_complete_lines(trace_path(id)));
+    if (!lines.view().empty()) all.push_back(world::parse_trace(lines, trace_path(id).string()));
   }
   return all;
 }
 
 void RunFolder::record_faults(const world::Trace& merged) const {
   for (std::uint32_t id = 0; id < processes; ++id) {
-    std::string text = read_complete_lines(trace_path(*this, id));
+    std::string text = read_complete_lines(trace_path(id));
     const std::size_t end = text.find('\n');
     nlohmann::json header = nlohmann::json::parse(text.substr(0, end), nullptr, false);
     if (!header.is_object()) continue;
     header.update({{"experiment", merged.experiment}, {"faulty", merged.faulty}});
-    write_atomically(trace_path(*this, id), text.replace(0, end, faults::write_json(header)), false);
+    header["dates_crashes"] = merged.dates_crashes;
+    write_atomically(trace_path(id), text.replace(0, end, faults::write_json(header)), false);
   }
 }
 
@@ -51,7 +52,7 @@ std::uint64_t RunFolder::trace_bytes() const {
   std::uint64_t bytes = 0;
   for (std::uint32_t id = 0; id < processes; ++id) {
     std::error_code none;  // not begun
-    const std::uintmax_t size = std::filesystem::file_size(trace_path(*this, id), none);
+    const std::uintmax_t size = std::filesystem::file_size(trace_path(id), none);
     if (!none) bytes += size;
   }
   return bytes;
@@ -64,6 +65,7 @@ tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experi
   merged.trace.engine = "node";
   merged.trace.seed = seed;
   merged.trace.experiment = experiment.document;
+  merged.trace.dates_crashes = true;
   record_final_kills(kills, experiment, merged.trace);
   std::vector<std::uint32_t>& faulty = merged.trace.faulty;
   experiment.faults.churned.for_each([&](ProcessId id) {  // a node knows nothing of churn

@@ -15,6 +15,7 @@ struct RunFolder {
   std::filesystem::path path;
   std::uint32_t processes = 0;
 
+  std::filesystem::path trace_path(std::uint32_t id) const;
   // Their complete lines, for the processes that have written any.
   std::vector<world::Trace> traces() const;
   // A killed node cannot note its own end, so its plan goes from `merged` into the header of each trace.

@@ -5,7 +5,6 @@
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/engines/scope.hpp"
-#include "net/sim/churn.hpp"
 
 namespace parley::cli {
 namespace {
@@ -25,44 +24,30 @@ ProcessSet crashing_in(const Experiment& experiment, const world::Trace& trace) 
   return crashing;
 }
 
-// In microseconds, as the ticks of a real run's steps are; none if only deploy/kills says when. The launcher draws
-// churn from the run's seed (deploy/cluster/local_cluster.cpp).
-std::optional<double> time_of_first_crash(const Experiment& experiment, const world::Trace& trace, ProcessId process) {
-  const auto in_micros = [&](std::uint64_t tick) {
-    return 1e3 * static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms);
-  };
-  std::optional<double> first;
-  const auto add = [&](std::uint64_t tick) { first = std::min(first.value_or(in_micros(tick)), in_micros(tick)); };
-  for (const faults::CrashFault& crash : experiment.faults.crashes)
-    if (crash.process == process && makes_faulty(experiment, crash)) add(crash.at_tick.count);
-  if (!experiment.churn || !experiment.churn->processes.contains(process) || trace.steps.empty()) return first;
-  sim::ChurnClock churn(*experiment.churn, experiment.joins, Rng::stream(trace.seed, 2));
-  std::uint64_t tick = churn.next_tick();
-  while (tick != sim::ChurnClock::kNever && in_micros(tick) <= static_cast<double>(trace.steps.back().tick) &&
-         churn.take().process != process)
-    tick = churn.next_tick();
-  add(tick);
-  return first;
+// How many steps the run has before this process crashes; 0 if it took none. It may have been idle for long by then,
+// and a planned crash may never have come.
+std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, bool survives_restarts) {
+  std::size_t after_last_step = 0;
+  std::size_t crash = 0;
+  for (std::size_t at = 0; at < trace.steps.size(); ++at) {
+    if (trace.steps[at].process != process) continue;
+    if (trace.steps[at].kind != world::EventKind::kCrash) {
+      after_last_step = at + 1;
+      crash = trace.steps.size();
+    } else if (after_last_step > 0) {
+      crash = at;
+      if (!survives_restarts) break;
+    }
+  }
+  return trace.dates_crashes ? crash : after_last_step;
 }
 
-// How many steps the run has before this process crashes; 0 if it took none. It may have been idle for long by then.
-std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, double crash_time, bool survives_restarts) {
-  std::size_t end = 0;
-  for (std::size_t at = 0; at < trace.steps.size(); ++at) {
-    const world::TraceStep& step = trace.steps[at];
-    if (step.process != process) continue;
-    const bool is_break = step.kind == world::EventKind::kCrash || step.kind == world::EventKind::kRestart;
-    if (is_break && !survives_restarts) break;
-    if (step.kind != world::EventKind::kCrash) end = at + 1;
-  }
-  while (end > 0 && end < trace.steps.size() && trace.steps[end].process != process &&
-         static_cast<double>(trace.steps[end].tick) < crash_time)
-    ++end;
-  return end;
+std::string before_crash_of(std::uint32_t process) {
+  return fmt::format("before p{} crashed", process);
 }
 
 // Returns whether it has added a violation.
-bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, std::uint32_t process,
+bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, const std::string& note,
                        VerbResult& result) {
   const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
   bool has_added = false;
@@ -73,7 +58,7 @@ bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, 
         property->kind != PropertyKind::kAlways || verdict == result.verdicts.end() ||
         verdict->verdict == Verdict::kViolated)
       continue;
-    *verdict = {found.property, Verdict::kViolated, verdict->seconds, fmt::format("before p{} crashed", process)};
+    *verdict = {found.property, Verdict::kViolated, verdict->seconds, note};
     has_added = true;
   }
   return has_added;
@@ -110,12 +95,9 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
                          : "what a process has output counts only until it first leaves");
   if (!scope.limits.empty()) add_scope(scope, result);
   std::multimap<std::size_t, std::uint32_t, std::greater<>> crashed;
-  bool has_unknown_time = false;
   crashing_in(experiment, trace).for_each([&](ProcessId process) {
-    const std::optional<double> time = time_of_first_crash(experiment, trace, process);
     const bool survives_restarts = is_durable && !experiment.faults.churned.contains(process);
-    crashed.emplace(end_of_life(trace, process.value, time.value_or(0), survives_restarts), process.value);
-    has_unknown_time |= !time;
+    crashed.emplace(end_of_life(trace, process.value, survives_restarts), process.value);
   });
   crashed.erase(0);
   if (crashed.empty()) return;
@@ -123,9 +105,8 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   world::Trace prefix = trace;
   if (!std::exchange(prefix.violation, {}).empty()) result = replay(experiment, prefix);  // it may show only earlier
   name_unjudged(crashed.size(), result);
-  if (has_unknown_time)
-    add_scope({{}, {}, {{"last_step", "a process that is killed and restarted is judged only up to its last step"}}},
-              result);
+  if (!trace.dates_crashes)
+    add_scope({{}, {}, {{"last_step", "a process that crashes is judged only up to its last step"}}}, result);
   std::size_t number = crashed.size();
   for (const auto& [end, process] : crashed) {
     prefix.steps.resize(end);
@@ -133,7 +114,9 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
     std::erase_if(earlier.faults.crashes, [id = process](const auto& crash) { return crash.process.value == id; });
     earlier.faults.churned.erase(ProcessId{process});
     erase_listed_crashes(prefix.experiment, [id = process](const auto& crash) { return crash.at("process") == id; });
-    if (number-- > kJudgedCrashes || !add_broken_safety(experiment, replay(earlier, prefix), process, result)) continue;
+    const bool stayed_up = trace.dates_crashes && end == trace.steps.size();
+    const std::string note = stayed_up ? fmt::format("p{} never crashed", process) : before_crash_of(process);
+    if (number-- > kJudgedCrashes || !add_broken_safety(experiment, replay(earlier, prefix), note, result)) continue;
     // Only this part of the run explains the violation.
     if (result.traces.empty() && !experiment.churn)
       keep_real_run("before-crash.trace.jsonl", prefix, find_protocol(experiment).properties, result);
@@ -170,7 +153,7 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
     // A pause of no length keeps the run going until then.
     earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});
     VerbResult found = simulate(earlier, verb);
-    if (add_broken_safety(experiment, found, process, result)) result.traces = std::move(found.traces);
+    if (add_broken_safety(experiment, found, before_crash_of(process), result)) result.traces = std::move(found.traces);
   }
 }
 

@@ -99,11 +99,12 @@ bool follows_fault_plan(const world::Trace& trace) {
   return (trace.engine == "node" || trace.engine == "simulate") && trace.violation.empty() && !trace.failure;
 }
 
-// A real node records a crash only when it starts again, and never a pause, so these are read from its silence. Each
-// node's time counts from its own first step, because hosts have different clocks.
+// A pause is read from a real node's silence, and so is a final crash unless a launcher has recorded it. Each node's
+// time counts from its own first step, because hosts have different clocks.
 class RecordedLives {
  public:
-  RecordedLives(const Experiment& experiment, const world::Trace& trace) : tick_us_(experiment.deploy.tick_ms * 1000) {
+  RecordedLives(const Experiment& experiment, const world::Trace& trace)
+      : tick_us_(experiment.deploy.tick_ms * 1000), dates_crashes_(trace.dates_crashes) {
     for (const world::TraceStep& step : trace.steps) {
       Life& life = lives_.try_emplace(step.process, Life{step.tick}).first->second;
       const std::uint64_t age = std::max(life.age, step.tick - std::min(step.tick, life.begin));
@@ -125,6 +126,7 @@ class RecordedLives {
       case TimedFault::Kind::kDiskCrash: {
         // A disk fails at the next write, which may come much later.
         const bool outlives = fault.kind == TimedFault::Kind::kKill && life.age > fault.tick * tick_us_ + kLagUs;
+        if (dates_crashes_ && fault.kind == TimedFault::Kind::kDiskCrash) return life.crashes-- > 0;
         return life.crashes-- > 0 || (is_reached && !outlives && life.age + kLagUs < oldest_);
       }
       case TimedFault::Kind::kRestart:
@@ -146,6 +148,7 @@ class RecordedLives {
   };
 
   std::uint64_t tick_us_;
+  bool dates_crashes_;
   std::map<std::uint32_t, Life> lives_;
   std::uint64_t oldest_ = 0;
 };

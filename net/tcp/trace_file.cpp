@@ -36,6 +36,34 @@ std::string whole_lines(const std::string& path, const File& file) {
   return text;
 }
 
+// The last whole line of a file, and the offset of its end.
+std::pair<nlohmann::json, std::uint64_t> last_line(const File& file) {
+  const std::uint64_t size = file.size().value_or(0);
+  for (std::uint64_t window = 4096;; window *= 2) {
+    const std::uint64_t from = size - std::min(size, window);
+    Bytes bytes(size - from);
+    if (file.read_at(from, bytes) != bytes.size()) return {};
+    std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
+    text = text.substr(0, text.rfind('\n') + 1);  // npos + 1 is 0
+    const std::size_t begin = text.substr(0, text.size() - 1).rfind('\n') + 1;
+    if (begin > 0 || from == 0) return {nlohmann::json::parse(text.substr(begin), nullptr, false), from + text.size()};
+  }
+}
+
+bool is_crash(const nlohmann::json& line) {
+  return line.is_object() && line.contains("kind") && line["kind"] == world::name_of(world::EventKind::kCrash);
+}
+
+// None if `last` is a crash already, or no step.
+std::optional<world::TraceStep> crash_after(const nlohmann::json& last, ProcessId process, std::uint64_t tick) {
+  if (!last.contains("tick") || !last["tick"].is_number_unsigned() || is_crash(last)) return std::nullopt;
+  world::TraceStep crash;
+  crash.kind = world::EventKind::kCrash;
+  crash.process = process.value;
+  crash.tick = std::max(tick, last["tick"].get<std::uint64_t>());
+  return crash;
+}
+
 // Cuts the trace before the line that `damage` names. It is marked as ended first, so that a crash hides no gap.
 void cut_before(const std::string& path, const InputError& damage) {
   constexpr std::string_view kLine = "line ";
@@ -173,7 +201,16 @@ void TraceFile::continue_from(const std::string& text, std::uint64_t durable_lin
     if (const auto sends = step.find("sends"); sends != step.end()) payloads_ += sends->size();
     payloads_ += step.value("sent", std::uint64_t{0});
   }
+  const auto [last, end] = last_line(file_);
   if (!file_.truncate(size_)) throw EnvironmentError(path_ + ": cannot cut off steps that did not happen");
+  // The crash did happen.
+  if (end > size_ && is_crash(last) && lines_ > 0 && !is_crash(last_line(file_).first) &&
+      write(faults::write_json(last) + '\n'))
+    ++lines_;
+}
+
+void TraceFile::append_crash(ProcessId self) {
+  if (const auto crash = crash_after(last_line(file_).first, self, 0)) (void)append(*crash, false);
 }
 
 std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists) {
@@ -203,6 +240,16 @@ void TraceFile::end() {
   if (const mode_t mode = mode_of(file_); mode != 0) static_cast<void>(::fchmod(file_.descriptor(), mode | kEnded));
 }
 
+void record_crash(const std::string& path, ProcessId process, std::uint64_t tick) {
+  const File file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  if (!file.is_open() || (mode_of(file) & kEnded) != 0) return;
+  const auto [last, end] = last_line(file);
+  const std::optional<world::TraceStep> crash = crash_after(last, process, tick);
+  if (!crash || !file.truncate(end)) return;
+  // Readers pass over half a line, should the disk be full.
+  static_cast<void>(file.write_at(end, as_bytes(faults::write_json(world::step_to_json(*crash)) + '\n')));
+}
+
 MergedTrace merge_traces(const std::vector<world::Trace>& traces, Unsent unsent) {
   MergedTrace merged = Merger(traces, unsent).run();
   auto& steps = merged.trace.steps;
@@ -216,6 +263,7 @@ MergedTrace merge_traces(const std::vector<world::Trace>& traces, Unsent unsent)
   merged.trace.seed = header.seed;
   merged.trace.experiment = header.experiment;
   merged.trace.faulty = header.faulty;
+  merged.trace.dates_crashes = header.dates_crashes;
   return merged;
 }
 

@@ -42,6 +42,9 @@ class TraceFile {
   // out of this process when the call returns. REQUIRES: !ended().
   std::uint64_t append(const world::TraceStep& step, bool persists);
 
+  // For a node that starts again. Unless its launcher has recorded the crash, it gets the time of the last step.
+  void append_crash(ProcessId self);
+
   bool ended() const { return ended_; }
   bool failed() const { return failed_; }  // ended by damage or for want of room, in this process
 
@@ -59,6 +62,10 @@ class TraceFile {
   bool ended_ = false;
   bool failed_ = false;
 };
+
+// A node cannot record its own death, so its launcher does, once the node has exited. `tick` is on the nodes' clock,
+// and is raised to that of the last step. A trace that has ended, has no step or ends in a crash stays as it is.
+void record_crash(const std::string& path, ProcessId process, std::uint64_t tick);
 
 // What becomes of deliveries whose send is in none of the traces. They are kept, at the time of their tick; or the
 // merged trace ends before the first one that nothing else can precede: for traces that are cut off somewhere, being

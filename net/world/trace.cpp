@@ -165,9 +165,11 @@ Trace read_header(const LineReader& reader) {
   trace.violation = reader.text("violation", false);
   trace.faulty = reader.numbers<std::uint32_t>("faulty");
   trace.stopped = reader.processes("stopped");
-  if (const json* has_timers = reader.find("has_timers", false)) {
-    if (!has_timers->is_boolean()) reader.fail("has_timers", "expected true or false");
-    trace.has_timers = has_timers->get<bool>();
+  for (const auto& [name, flag] :
+       {std::pair{"has_timers", &trace.has_timers}, {"dates_crashes", &trace.dates_crashes}}) {
+    const json* given = reader.find(name, false);
+    if (given != nullptr && !given->is_boolean()) reader.fail(name, "expected true or false");
+    *flag = given != nullptr && given->get<bool>();
   }
   if (reader.find("loop_from", false) != nullptr) trace.loop_from = reader.number("loop_from", true, ~std::uint64_t{0});
   if (reader.find("owed_from", false) != nullptr) trace.owed_from = reader.number("owed_from", true, ~std::uint64_t{0});
@@ -278,6 +280,7 @@ json header_to_json(const Trace& trace) {
   if (trace.owed_from) header["owed_from"] = *trace.owed_from;
   if (trace.repeats_from) header["repeats_from"] = *trace.repeats_from;
   if (trace.has_timers) header["has_timers"] = true;
+  if (trace.dates_crashes) header["dates_crashes"] = true;
   if (trace.failure) {
     header["failure"] = step_to_json(trace.failure->step);
     header["failure"]["what"] = trace.failure->what;

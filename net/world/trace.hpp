@@ -88,6 +88,8 @@ struct Trace {
   CoinSource coins = {};    // not in the file, whose steps have each toss among their choices
   // The violated property must be tested again and again, and no output does so from this step on.
   std::optional<std::uint64_t> owed_from = {};
+  // Of real nodes: a launcher has recorded each crash at its time. Otherwise one may lie anywhere after a last step.
+  bool dates_crashes = false;
 };
 
 // Makes the trace a counterexample to `property`. Any schedule can refute safety, but a run refutes liveness only if it

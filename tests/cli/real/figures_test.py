@@ -85,6 +85,21 @@ class Verdicts(RealCase):
         self.result(0, f"up --time-limit 2 --source {HERE}/take_over.py", plan)
         self.assertEqual((self.verdicts["one_leader"], self.verdicts["one_has_a_term"]), ("holds", "holds"))
 
+    def test_a_crash_has_its_time_in_the_node_s_own_trace(self):
+        deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 50}]}
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 70}, "deploy": deploy}
+        source = f"--source {HERE}/take_over.py"
+        self.result(0, f"up --time-limit 2.5 {source}", plan | {"joins": [{"from": 0, "to": 2, "at_tick": 100}]})
+        traces = " ".join(f"out/up/node-{number}.trace.jsonl" for number in range(3))
+        self.result(0, f"replay {traces} {source} --out replayed")
+
+    def test_a_disk_that_never_fails_hides_nothing(self):
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 100}, "deploy": {"tick_ms": 10}}
+        plan["faults"] = {"crashes": [{"process": 0, "at_tick": 50, "by": "sync_error"}]}
+        self.result(1, f"up --time-limit 2 --source {HERE}/take_over.py", plan)
+        self.assertEqual(self.verdicts["one_leader"], "violated")
+        self.assertIn("the crash of process 0 planned for tick 50 did not happen", self.said)
+
     def test_churn_that_has_not_come_hides_nothing(self):
         claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"delay": 20}, "deploy": {"tick_ms": 10}}
         source = f"--source {HERE}/claims.py"

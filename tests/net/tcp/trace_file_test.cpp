@@ -54,6 +54,31 @@ TEST(TraceFile, GoesOnBehindTheLastDurableStep) {
   EXPECT_EQ(whole.steps[2].tick, 5U);
 }
 
+TEST(TraceFile, HasACrashOnceAndAtTheTimeThatTheLauncherGave) {
+  const TempFolder folder;
+  for (const std::uint64_t killed_at : {0, 50}) {  // 0: nobody has recorded it
+    const std::string path = folder.file("node-" + std::to_string(killed_at));
+    {
+      TraceFile file(path, header(), 0);
+      record_crash(path, ProcessId{0}, 1);  // it has no step yet
+      world::TraceStep long_step = timer(7);
+      long_step.text.assign(20'000, 'x');
+      file.append(long_step, false);
+      file.append(timer(9), true);  // this never becomes durable
+    }
+    append_text(path, "{\"kind\": \"ti");
+    if (killed_at > 0) record_crash(path, ProcessId{0}, killed_at);
+    TraceFile restarted(path, header(), 0);
+    restarted.append_crash(ProcessId{0});
+    record_crash(path, ProcessId{0}, 90);  // killed again before a step
+    const world::Trace whole = world::read_trace(path);
+    ASSERT_EQ(whole.steps.size(), 2U);
+    EXPECT_EQ(restarted.lines(), 2U);
+    EXPECT_EQ(whole.steps[1].kind, world::EventKind::kCrash);
+    EXPECT_EQ(whole.steps[1].tick, killed_at > 0 ? killed_at : 7U);
+  }
+}
+
 TEST(TraceFile, PassesOverEmptyLinesAndOddMarks) {
   const TempFolder folder;
   const std::string path = folder.file("node.trace.jsonl");
