@@ -22,7 +22,16 @@ std::set<HtlcId> credit_all(const Graph& graph, Chain& chain, ProcessId receiver
   return credited;
 }
 
+void report_closes(const Config& config, const Block& block, Context<Protocol>& context) {
+  const auto report = [&](ArcId arc) {  // which leaves the closer
+    context.emit(problems::ClosedOnChain{config.channels.tail(arc), config.channels.head(arc), arc / 2});
+  };
+  for (const Fulfil& claim : block.claims) report(opposite(claim.id.arc));
+  for (const HtlcId id : listed(block.timeouts)) report(id.arc);
+}
+
 void pay_out(const Config& config, Chain& chain, Context<Protocol>& context) {
+  report_closes(config, chain.next, context);
   const Graph& graph = config.channels;
   for (const HtlcId id : chain.released) chain.claims.erase(id);
   for (const auto& [id, amount] : chain.claims) add_paid(chain, id.arc, amount);
@@ -75,12 +84,8 @@ void on_close(const Config& config, Chain& chain, ProcessId from, const Close& c
 
 void mine(const Config& config, Chain& chain, Context<Protocol>& context) {
   if (chain.race) fill_block(config, chain);
-  const auto report_close = [&](ArcId arc) {  // which leaves the closer
-    context.emit(problems::ClosedOnChain{config.channels.tail(arc), config.channels.head(arc), arc / 2});
-  };
-  for (const Fulfil& claim : chain.next.claims) report_close(opposite(claim.id.arc));
-  for (const HtlcId id : listed(chain.next.timeouts)) report_close(id.arc);
   if (chain.next.height == chain.deadline) return pay_out(config, chain, context);
+  report_closes(config, chain.next, context);
   context.multicast(chain.open, chain.next);
   chain.next = {chain.next.height + 1};
   context.set_timer(Due::kBlock, Ticks{config.block_ticks});

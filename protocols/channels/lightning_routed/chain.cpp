@@ -53,16 +53,22 @@ void spend_output(const Config& config, Ledger& ledger, Height height, ProcessId
   pay(config, ledger, height, sender, output.amount);
 }
 
-void confirm(Step& step, Block& block, ProcessId sender, const Transaction& transaction) {
-  const Config& config = step.config;
+void confirm(const Config& config, Block& block, ProcessId sender, const Transaction& transaction) {
   if (const auto* spend = std::get_if<Spend>(&transaction.action))
     return spend_output(config, block.ledgers.at(transaction.channel), block.height, sender, *spend);
   const auto& commitment = std::get<Close>(transaction.action).commitment;
   publish(config, block, sender, commitment ? commitment->statement() : opening_of(config, transaction.channel));
-  if (block.is_last_call) return;  // then all channels close
+}
+
+// After the last call every channel closes, but only once its HTLCs are resolved.
+void report_if_forced(Step& step, const Block& block, ProcessId sender, const Transaction& transaction) {
+  const auto* close = std::get_if<Close>(&transaction.action);
+  if (close == nullptr) return;
+  if (block.is_last_call && (!close->commitment || close->commitment->statement().htlcs.empty())) return;
   const ArcId arc = 2 * transaction.channel;
   const ProcessId peer = step.graph.tail(arc) == sender ? step.graph.head(arc) : step.graph.tail(arc);
   step.reports.emplace_back(problems::ClosedOnChain{sender, peer, transaction.channel});
+  step.must_save = true;
 }
 
 void announce(Step& step, const Chain& chain) {
@@ -107,7 +113,7 @@ void mine(Step& step, Chain& chain) {
   }
   ++block.height;
   for (const auto& entry : chain.mempool.mine(rules_of(config), block.height))
-    if (entry.transaction) confirm(step, block, entry.sender, *entry.transaction);
+    if (entry.transaction) confirm(config, block, entry.sender, *entry.transaction);
   announce(step, chain);
 }
 
@@ -154,6 +160,7 @@ void on_submit(Step& step, Chain& chain, ProcessId from, const Submit& submit) {
     if (evict != nullptr && config.chain.is_raced())
       chain.mempool.evict(rules_of(config), from, {transaction.channel, evict->output}, transaction.fee);
     if (!is_valid(config, chain.block, from, transaction)) continue;
+    report_if_forced(step, chain.block, from, transaction);
     const auto* spend = std::get_if<Spend>(&transaction.action);
     const Coin coin{transaction.channel, spend == nullptr ? std::nullopt : std::optional(spend->output)};
     chain.mempool.submit(rules_of(config), chain.block.height + 1, {from, transaction.fee, coin, transaction},

@@ -112,7 +112,8 @@ class Faults(PaymentCase):
         verdicts = self.edited("forgetful", 1, "attack e.json --budget 200000")
         self.assertEqual((verdicts["no_forced_close"], verdicts["no_honest_loss"]), ("violated", "violated"))
         self.assertIn("p1 loses", self.said)
-        self.assertEqual(self.edited("hasty", 1, "simulate e.json")["no_forced_close"], "violated")
+        for line in ("simulate e.json", f"explore {EXAMPLE} --set explore/faulty=0"):  # this ends before a block
+            self.assertEqual(self.edited("hasty", 1, line)["no_forced_close"], "violated")
         self.experiment({"t": 1, "properties": ["no_honest_loss"]}, **run)
         self.edited("unchecked_fee", 1, "attack e.json --budget 200000")
         for line in ("simulate e.json", "replay out/simulate-violation.trace.jsonl"):
