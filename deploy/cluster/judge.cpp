@@ -9,7 +9,6 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
-#include "experiment/engines/read_traces.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/engines/strategy_acts.hpp"
@@ -58,16 +57,11 @@ class RunJudge {
   void replay_trace(tcp::MergedTrace& merged) {
     world::Trace& trace = merged.trace;
     if (trace.steps.empty() && !run_.failure.empty() && tally_.failures.empty()) throw EnvironmentError(run_.failure);
-    // Traces that reach their limit together show no gap in each other, but the nodes count their steps.
-    const std::uint64_t limit = experiment_.deploy.trace_mib << 20;
-    const bool outran =
-        limit > 0 && run_.files.trace_bytes() >= limit && counter("steps") > static_cast<double>(trace.steps.size());
-    is_trace_cut_ = merged.unsent > 0 || outran;
-    trace.dates_crashes = !is_trace_cut_;
+    run_.files.cut_at_first_end(experiment_, merged);
+    is_trace_cut_ = merged.unsent > 0;
     if (trace.experiment != experiment_.document || experiment_.churn || run_.kills > 0 ||
         !experiment_.faults.crashes.empty())
       run_.files.record_faults(trace);
-    count_forgetful(entry_, trace);
     as_run_ = with_recorded_faults(experiment_, trace);
     result_ = entry_.replay(as_run_, trace);
     if (keeps_trace() || !tally_.failures.empty()) {

@@ -107,7 +107,9 @@ ExitStatus LifeCycle::status_so_far() {
         const auto begin = std::chrono::steady_clock::now();
         constexpr std::uint64_t kFixedCost = 1 << 16;  // in bytes, lest a tiny trace make each byte look dear
         const auto bytes = static_cast<double>(files.trace_bytes() + kFixedCost);
-        const world::Trace trace = merge_run(files.traces(), experiment_, 1, kills).trace;
+        tcp::MergedTrace merged = merge_run(files.traces(), experiment_, 1, kills);
+        files.cut_at_first_end(experiment_, merged);
+        const world::Trace& trace = merged.trace;
         VerbResult result = find_protocol(experiment_).replay(with_recorded_faults(experiment_, trace), trace);
         // That check compares the clients' times, and these traces may still be on their hosts' clocks.
         std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });

@@ -293,7 +293,7 @@ void LocalCluster::carry_out(const Due& due) {
   }
   process.child->send_signal(SIGKILL);
   process.crashed_at = process.crashed_at.value_or(now);
-  if (due.is_final)
+  if (due.is_final || due.restart_after_ms)  // the run may end before that restart
     final_kills_[due.process] = static_cast<std::uint64_t>(seconds() * 1000) / experiment_.deploy.tick_ms;
   if (due.restart_after_ms)
     due_.push_back({Clock::now() + std::chrono::milliseconds(*due.restart_after_ms), due.process, Act::kRestart, {}});

@@ -64,6 +64,15 @@ bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, 
   return has_added;
 }
 
+// A process whose planned crash never came owes all that a correct one does.
+void add_open_promises(const VerbResult& whole, VerbResult& result) {
+  for (const PropertyVerdict& found : whole.verdicts) {
+    const auto verdict = std::ranges::find(result.verdicts, found.property, &PropertyVerdict::property);
+    if (found.verdict == Verdict::kUnknown && verdict != result.verdicts.end() && verdict->verdict == Verdict::kHolds)
+      *verdict = found;
+  }
+}
+
 void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohmann::json&)> is_erased) {
   if (document.contains("faults") && document["faults"].contains("crashes"))
     std::erase_if(document["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(), is_erased);
@@ -104,7 +113,8 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   Experiment earlier = experiment;
   world::Trace prefix = trace;
   if (!std::exchange(prefix.violation, {}).empty()) result = replay(experiment, prefix);  // it may show only earlier
-  name_unjudged(crashed.size(), result);
+  const std::size_t crashes = crashed.size() - (trace.dates_crashes ? crashed.count(trace.steps.size()) : 0);
+  name_unjudged(crashes, result);
   if (!trace.dates_crashes)
     add_scope({{}, {}, {{"last_step", "a process that crashes is judged only up to its last step"}}}, result);
   std::size_t number = crashed.size();
@@ -114,9 +124,14 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
     std::erase_if(earlier.faults.crashes, [id = process](const auto& crash) { return crash.process.value == id; });
     earlier.faults.churned.erase(ProcessId{process});
     erase_listed_crashes(prefix.experiment, [id = process](const auto& crash) { return crash.at("process") == id; });
-    const bool stayed_up = trace.dates_crashes && end == trace.steps.size();
-    const std::string note = stayed_up ? fmt::format("p{} never crashed", process) : before_crash_of(process);
-    if (number-- > kJudgedCrashes || !add_broken_safety(experiment, replay(earlier, prefix), note, result)) continue;
+    // Those that stayed up come first, and are judged together.
+    const bool stayed_up = number-- > crashes;
+    if (stayed_up ? number > crashes : number >= kJudgedCrashes) continue;
+    const VerbResult found = replay(earlier, prefix);
+    if (stayed_up) add_open_promises(found, result);
+    if (!add_broken_safety(experiment, found, stayed_up ? "the planned crash never came" : before_crash_of(process),
+                           result))
+      continue;
     // Only this part of the run explains the violation.
     if (result.traces.empty() && !experiment.churn)
       keep_real_run("before-crash.trace.jsonl", prefix, find_protocol(experiment).properties, result);

@@ -93,6 +93,24 @@ class Verdicts(RealCase):
         traces = " ".join(f"out/up/node-{number}.trace.jsonl" for number in range(3))
         self.result(0, f"replay {traces} {source} --out replayed")
 
+    def test_a_kill_is_final_if_the_run_ends_before_its_restart(self):
+        deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 50, "restart_after_ms": 60_000}]}
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 70}, "deploy": deploy}
+        self.result(3, f"up --time-limit 1.5 --source {HERE}/take_over.py", plan)
+        self.assertEqual(self.verdicts["one_leader"], "holds")
+
+    def test_a_process_that_never_crashes_owes_its_answer(self):
+        plan = {"protocol": "borrower", "n": 3, "t": 1, "parameters": {"hold": 10**6}, "deploy": {"tick_ms": 10}}
+        plan["churn"] = {"processes": [0], "lifetime": 10**6}
+        self.result(3, f"up --time-limit 0.5 --source {HERE}/borrower.py", plan)
+        self.assertEqual(self.verdicts["all_return"], "unknown")
+
+    def test_nothing_is_judged_after_the_end_of_a_full_trace(self):
+        plan = {"protocol": "borrower", "n": 3, "t": 1, "deploy": {"tick_ms": 10, "trace_mib": 1}}
+        plan["parameters"] = {"steps": 20_000, "hold": 150}
+        self.result(3, f"up --time-limit 3.5 --source {HERE}/borrower.py", plan)
+        self.assertEqual((self.verdicts["one_holds"], self.verdicts["trace"]), ("holds", "unknown"))
+
     def test_a_disk_that_never_fails_hides_nothing(self):
         plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 100}, "deploy": {"tick_ms": 10}}
         plan["faults"] = {"crashes": [{"process": 0, "at_tick": 50, "by": "sync_error"}]}

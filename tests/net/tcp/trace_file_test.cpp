@@ -56,7 +56,7 @@ TEST(TraceFile, GoesOnBehindTheLastDurableStep) {
 
 TEST(TraceFile, HasACrashOnceAndAtTheTimeThatTheLauncherGave) {
   const TempFolder folder;
-  for (const std::uint64_t killed_at : {0, 50}) {  // 0: nobody has recorded it
+  for (const std::uint64_t killed_at : {0U, 50U}) {  // 0: nobody has recorded it
     const std::string path = folder.file("node-" + std::to_string(killed_at));
     {
       TraceFile file(path, header(), 0);
