@@ -32,7 +32,9 @@ void issue_invoices(const Config& config, Chain& chain, Context<Protocol>& conte
     const std::uint64_t due = tick_of(config, chain.invoices);
     if (due > now) return context.set_timer(Due::kInvoice, Ticks{due - now});
     const ScheduledPayment payment = next_payment(config, chain, context);
-    context.send(payment.from, Pay{{payment.to, chain.invoices, payment.amount}});
+    const Invoice invoice{payment.to, chain.invoices, payment.amount};
+    context.emit(problems::InvoiceIssued{id_of(invoice)});
+    context.send(payment.from, Pay{invoice});
   }
   context.set_timer(Due::kShutdown, Ticks{config.patience_ticks});
 }

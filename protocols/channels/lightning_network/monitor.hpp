@@ -43,9 +43,10 @@ struct Closed {
 struct PaidOut {
   PerProcess<Msat> payouts;
 };
-using Output = std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut,
-                            problems::InvoicePaid, problems::InvoiceIncome, problems::RelayEnded, problems::ForcedClose,
-                            problems::NoTimeToWait, PaymentRow, NodeRow, problems::ClosedOnChain>;
+using Output =
+    std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut, problems::InvoicePaid,
+                 problems::InvoiceIncome, problems::RelayEnded, problems::ForcedClose, problems::NoTimeToWait,
+                 PaymentRow, NodeRow, problems::ClosedOnChain, problems::InvoiceIssued>;
 
 struct RoutedFunds {
   enum Property : std::uint8_t { kConservation, kNoHonestLoss, kPayment, kPaymentsEnd, kSettlement, kFirstRouted };

@@ -90,7 +90,8 @@ bool may_retire(const Link& link) {
   if (router.phase == network::Phase::kOpen || end.incoming.count + end.outgoing.count > 0) return false;
   Channel& channel = link.channel;
   const bool is_quiet = channel.local.ours == channel.ours.size() && channel.remote.theirs == channel.theirs.size();
-  return is_quiet || ++channel.idle_blocks > grace_of(link.step.config);
+  constexpr Height kBlocksToFail = 2;  // an offer that is under way: one to commit it, and one for its failure
+  return is_quiet || ++channel.idle_blocks > std::max<Height>(grace_of(link.step.config), kBlocksToFail);
 }
 
 // The best way to take an output in the next block: the penalty, a preimage, or the time lock.

@@ -29,6 +29,10 @@ struct RouterFee {
   std::uint64_t fee = 0;
 };
 
+// From whoever hands out the invoices. If it reports one, it reports all, and payers' reports are compared with them.
+struct InvoiceIssued {
+  InvoiceId invoice;
+};
 // A payer has paid an invoice, or a part of it, and these fees for its route.
 struct InvoicePaid {
   InvoiceId invoice;
@@ -66,8 +70,8 @@ struct ClosedOnChain {
 };
 // From the chain: no funds move after this.
 struct AllSettled {};
-using RoutedOutput =
-    std::variant<InvoicePaid, InvoiceIncome, RelayEnded, ForcedClose, NoTimeToWait, AllSettled, ClosedOnChain>;
+using RoutedOutput = std::variant<InvoicePaid, InvoiceIncome, RelayEnded, ForcedClose, NoTimeToWait, AllSettled,
+                                  ClosedOnChain, InvoiceIssued>;
 
 // Funds are compared only at the end, because reports of different nodes may be observed in any order.
 struct RoutedPayments {
@@ -106,6 +110,7 @@ struct RoutedPayments {
   std::map<InvoiceId, Account> accounts = {};
   std::set<std::array<std::uint64_t, 4>> excused = {};  // a node, its peer, their channel, and a claim that cannot wait
   std::set<std::array<std::uint32_t, 3>> closed = {};      // by force: the lower node, the higher, and the channel
+  std::set<InvoiceId> issued = {};
   PropertySet exercised = {};
   PropertySet violations = {};
   std::vector<std::string> reasons = {};  // for the explanation of a violation
@@ -120,8 +125,10 @@ struct RoutedPayments {
   static PropertySet untestable() { return PropertySet::of_if(true, kPayeePaid, kRoutersPaid, kPaidOnce); }
   PropertySet unpromised() const { return PropertySet::of_if(!is_timely, kNoForcedClose); }
 
+  void note(ProcessId /*who*/, const InvoiceIssued& event) { issued.insert(event.invoice); }
   void note(ProcessId who, const InvoicePaid& paid) {
     if (!correct.contains(who)) return;
+    if (!issued.empty() && !issued.contains(paid.invoice)) blame_altered(who, paid.invoice);
     owe_payee(paid.invoice);
     if (paid.amount > 0) exercised.insert(kPaidOnce);
     if (const std::uint64_t sum = accounts[paid.invoice].paid += paid.amount; sum > paid.invoice.amount)
@@ -189,6 +196,14 @@ struct RoutedPayments {
   void violate(Property property, std::string reason) {
     if (!violations.contains(property)) reasons.push_back(std::move(reason));
     violations.insert(property);
+  }
+  void blame_altered(ProcessId payer, const InvoiceId& paid) {
+    const auto next = issued.lower_bound(paid);
+    const bool is_less = next != issued.end() && next->payee == paid.payee && next->number == paid.number;
+    if (is_less && !correct.contains(paid.payee)) return;
+    violate(is_less ? kPayeePaid : kPaidOnce,
+            "the payer " + name_of(payer) + " pays the invoice " + std::to_string(paid.number) + " of " +
+                name_of(paid.payee) + " as one for " + std::to_string(paid.amount) + ", but it was not issued so");
   }
   void owe_payee(const InvoiceId& invoice) {
     if (!correct.contains(invoice.payee)) return;

@@ -151,6 +151,12 @@ class Commitments(PaymentCase):
             self.experiment(ROUTED | {"t": 2, "attack": {"pin": ["n", "t"]}}, **ONE_PAYMENT | terms)
             self.parley(status, f"{line} --budget {budget}")
 
+    def test_a_slow_peer_has_time_to_fail_the_last_offers(self):
+        slow = {"t": 0, "topology": {"type": "chain"}, "network": {"scheduler": "events", "latency": 99_999}}
+        parameters = {"grace_blocks": 1, "payments": 3, "interval_ticks": 200_000}
+        self.write("slow.json", ROUTED | slow | {"n": 3, "parameters": parameters})
+        self.assertEqual(dict(self.parley(0, "simulate slow.json --runs 50"))["no_forced_close"], "holds")
+
     def test_the_excessive_failback_can_be_planted(self):
         """bench/mutants/thefts.py compiles and attacks that copy."""
         with tempfile.TemporaryDirectory() as folder:

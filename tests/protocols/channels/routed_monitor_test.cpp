@@ -39,6 +39,22 @@ TEST(RoutedMonitor, ALatePreimageExcusesOnlyACloseWhileItsHtlcIsOpen) {
   EXPECT_FALSE(is_excused({ProcessId{1}, 1, {7}}));
 }
 
+TEST(RoutedMonitor, APayerCannotChangeWhatAnInvoiceAsks) {
+  using Routed = problems::RoutedPayments;
+  const auto broken_by = [](std::uint64_t amount) {
+    Routed monitor{ProcessSet::first(kNodes)};
+    const problems::InvoiceId paid{ProcessId{1}, 4, amount};
+    monitor.observe(ProcessId{kNodes}, problems::InvoiceIssued{{ProcessId{1}, 4, 100}});
+    monitor.observe(ProcessId{1}, problems::InvoiceIncome{paid, amount});
+    monitor.observe(ProcessId{0}, problems::InvoicePaid{paid, {}, amount});
+    monitor.observe(ProcessId{kNodes}, problems::AllSettled{});
+    return monitor.broken();
+  };
+  EXPECT_TRUE(broken_by(100).empty());
+  EXPECT_TRUE(broken_by(99).contains(Routed::kPayeePaid));
+  EXPECT_TRUE(broken_by(101).contains(Routed::kPaidOnce));
+}
+
 TEST(RoutedMonitor, TheChainShowsACloseThatACorrectNodeHasNotReported) {
   for (const std::uint32_t closer : {0U, 2U}) {
     problems::RoutedPayments monitor{ProcessSet::first(2)};
