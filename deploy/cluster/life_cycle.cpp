@@ -97,6 +97,12 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
   if (goal.keeps_time && status != kExitViolated && cluster_.seconds() < goal.seconds)
     unfinished_ = fmt::format("it ran for {:.1f} of {} seconds", cluster_.seconds(), goal.seconds);
   if (cluster_.has_plans()) unfinished_ = "a planned crash, kill or restart was still to come";
+  // Its trace has steps and outputs that wait for the disk.
+  for (const faults::PauseFault& pause : experiment_.faults.pauses)
+    if (pause.by == faults::PauseCause::kFullDisk &&
+        seconds_at(experiment_, pause.from_tick.count) < cluster_.seconds() &&
+        cluster_.seconds() < seconds_at(experiment_, pause.until_tick.count))
+      unfinished_ = fmt::format("the disk of process {} was still full", pause.process.value);
 }
 
 // The replay has a thread of its own, because churn goes on and agents must keep hearing from their controller.

@@ -12,6 +12,7 @@
 #include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/engines/kill_outputs.hpp"
 #include "experiment/kept_files.hpp"
+#include "experiment/modules/protocol_entry.hpp"
 #include "experiment/node/cue.hpp"
 #include "experiment/node/process_groups.hpp"
 #include "experiment/node/tick_zero.hpp"
@@ -293,7 +294,8 @@ void LocalCluster::carry_out(const Due& due) {
   }
   process.child->send_signal(SIGKILL);
   process.crashed_at = process.crashed_at.value_or(now);
-  if (due.is_final || due.restart_after_ms)  // the run may end before that restart
+  // Without durable state it is faulty either way, and the run may end before its restart.
+  if (due.is_final || (due.restart_after_ms && !find_protocol(experiment_).has_durable))
     final_kills_[due.process] = static_cast<std::uint64_t>(seconds() * 1000) / experiment_.deploy.tick_ms;
   if (due.restart_after_ms)
     due_.push_back({Clock::now() + std::chrono::milliseconds(*due.restart_after_ms), due.process, Act::kRestart, {}});

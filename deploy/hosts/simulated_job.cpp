@@ -117,7 +117,7 @@ void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& re
               "\"eventually always\" is checked only at the end of a run");
   if (!scope.limits.empty()) add_scope(scope, result);
   name_unjudged(loaded.crashed, result);
-  name_stopping_strategies(store, result);
+  name_never_correct(store, true, result);
 }
 
 // A store's clients open their sessions first, so a fault may be over before anything is measured.

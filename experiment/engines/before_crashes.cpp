@@ -42,12 +42,8 @@ std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, bool s
   return trace.dates_crashes ? crash : after_last_step;
 }
 
-std::string before_crash_of(std::uint32_t process) {
-  return fmt::format("before p{} crashed", process);
-}
-
 // Returns whether it has added a violation.
-bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, const std::string& note,
+bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, std::uint32_t process,
                        VerbResult& result) {
   const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
   bool has_added = false;
@@ -58,24 +54,28 @@ bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, 
         property->kind != PropertyKind::kAlways || verdict == result.verdicts.end() ||
         verdict->verdict == Verdict::kViolated)
       continue;
-    *verdict = {found.property, Verdict::kViolated, verdict->seconds, note};
+    *verdict = {found.property, Verdict::kViolated, verdict->seconds, fmt::format("before p{} crashed", process)};
     has_added = true;
   }
   return has_added;
 }
 
-// A process whose planned crash never came owes all that a correct one does.
-void add_open_promises(const VerbResult& whole, VerbResult& result) {
-  for (const PropertyVerdict& found : whole.verdicts) {
-    const auto verdict = std::ranges::find(result.verdicts, found.property, &PropertyVerdict::property);
-    if (found.verdict == Verdict::kUnknown && verdict != result.verdicts.end() && verdict->verdict == Verdict::kHolds)
-      *verdict = found;
-  }
-}
-
 void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohmann::json&)> is_erased) {
   if (document.contains("faults") && document["faults"].contains("crashes"))
     std::erase_if(document["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(), is_erased);
+}
+
+void name_limits_of_crashes(const Experiment& experiment, const world::Trace& trace, std::size_t crashes,
+                            VerbResult& result) {
+  name_never_correct(experiment, true, result);
+  name_unjudged(crashes, result);
+  world::Scope scope;
+  scope.limit("churn", experiment.churn.has_value(),
+              find_protocol(experiment).has_durable ? "a process counts as correct only until it first leaves"
+                                                    : "what a process has output counts only until it first leaves");
+  scope.limit("last_step", crashes > 0 && !trace.dates_crashes,
+              "a process that crashes is judged only up to its last step");
+  if (!scope.limits.empty()) add_scope(scope, result);
 }
 
 }  // namespace
@@ -88,53 +88,57 @@ void name_unjudged(std::size_t crashes, VerbResult& result) {
   add_scope(scope, result);
 }
 
-void name_stopping_strategies(const Experiment& experiment, VerbResult& result) {
-  if (std::ranges::none_of(experiment.faults.byzantine, faults::only_stops)) return;
-  add_scope({{}, {}, {{"crash_strategy", "a server with the strategy crash never counts as correct"}}}, result);
+void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult& result) {
+  const bool restarts =
+      std::ranges::any_of(experiment.faults.crashes, [](const auto& one) { return one.restart_at_tick.has_value(); }) ||
+      (has_kills &&
+       std::ranges::any_of(experiment.deploy.kills, [](const Kill& one) { return one.restart_after_ms.has_value(); }));
+  world::Scope scope;
+  scope.limit("crash_strategy", std::ranges::any_of(experiment.faults.byzantine, faults::only_stops),
+              "a server with the strategy crash never counts as correct");
+  scope.limit("forgetful", restarts && !find_protocol(experiment).has_durable,
+              "without durable state, a process is faulty once it restarts, and its outputs are no longer judged");
+  if (!scope.limits.empty()) add_scope(scope, result);
 }
 
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
   if (trace.engine != "node") return;
-  name_stopping_strategies(experiment, result);
-  const bool is_durable = find_protocol(experiment).has_durable;
-  world::Scope scope;
-  scope.limit("churn", experiment.churn.has_value(),
-              is_durable ? "a process counts as correct only until it first leaves"
-                         : "what a process has output counts only until it first leaves");
-  if (!scope.limits.empty()) add_scope(scope, result);
+  const ProtocolEntry& entry = find_protocol(experiment);
   std::multimap<std::size_t, std::uint32_t, std::greater<>> crashed;
+  std::vector<std::uint32_t> stayed_up;
   crashing_in(experiment, trace).for_each([&](ProcessId process) {
-    const bool survives_restarts = is_durable && !experiment.faults.churned.contains(process);
-    crashed.emplace(end_of_life(trace, process.value, survives_restarts), process.value);
+    const bool survives_restarts = entry.has_durable && !experiment.faults.churned.contains(process);
+    const std::size_t end = end_of_life(trace, process.value, survives_restarts);
+    if (end == 0) return;
+    if (trace.dates_crashes && end == trace.steps.size()) return stayed_up.push_back(process.value);
+    crashed.emplace(end, process.value);
   });
-  crashed.erase(0);
-  if (crashed.empty()) return;
+  if (crashed.empty() && stayed_up.empty()) return name_limits_of_crashes(experiment, trace, 0, result);
   Experiment earlier = experiment;
   world::Trace prefix = trace;
-  if (!std::exchange(prefix.violation, {}).empty()) result = replay(experiment, prefix);  // it may show only earlier
-  const std::size_t crashes = crashed.size() - (trace.dates_crashes ? crashed.count(trace.steps.size()) : 0);
-  name_unjudged(crashes, result);
-  if (!trace.dates_crashes)
-    add_scope({{}, {}, {{"last_step", "a process that crashes is judged only up to its last step"}}}, result);
+  const auto count_as_correct = [&](std::uint32_t process) {
+    std::erase(prefix.faulty, process);
+    std::erase_if(earlier.faults.crashes, [&](const auto& crash) { return crash.process.value == process; });
+    earlier.faults.churned.erase(ProcessId{process});
+    erase_listed_crashes(prefix.experiment, [&](const auto& crash) { return crash.at("process") == process; });
+  };
+  // Only this form of the run explains the violation.
+  const auto keep_prefix = [&] {
+    if (result.traces.empty() && !experiment.churn)
+      keep_real_run("before-crash.trace.jsonl", prefix, entry.properties, result);
+  };
+  std::ranges::for_each(stayed_up, count_as_correct);
+  const bool has_recorded_violation = !std::exchange(prefix.violation, {}).empty();  // it may show only earlier
+  if (has_recorded_violation || !stayed_up.empty()) result = replay(earlier, prefix);
+  if (!stayed_up.empty() && exit_status(result) == kExitViolated) keep_prefix();
+  name_limits_of_crashes(experiment, trace, crashed.size(), result);
   std::size_t number = crashed.size();
   for (const auto& [end, process] : crashed) {
     prefix.steps.resize(end);
-    std::erase(prefix.faulty, process);
-    std::erase_if(earlier.faults.crashes, [id = process](const auto& crash) { return crash.process.value == id; });
-    earlier.faults.churned.erase(ProcessId{process});
-    erase_listed_crashes(prefix.experiment, [id = process](const auto& crash) { return crash.at("process") == id; });
-    // Those that stayed up come first, and are judged together.
-    const bool stayed_up = number-- > crashes;
-    if (stayed_up ? number > crashes : number >= kJudgedCrashes) continue;
-    const VerbResult found = replay(earlier, prefix);
-    if (stayed_up) add_open_promises(found, result);
-    if (!add_broken_safety(experiment, found, stayed_up ? "the planned crash never came" : before_crash_of(process),
-                           result))
-      continue;
-    // Only this part of the run explains the violation.
-    if (result.traces.empty() && !experiment.churn)
-      keep_real_run("before-crash.trace.jsonl", prefix, find_protocol(experiment).properties, result);
+    count_as_correct(process);
+    if (number-- <= kJudgedCrashes && add_broken_safety(experiment, replay(earlier, prefix), process, result))
+      keep_prefix();
   }
 }
 
@@ -142,7 +146,7 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
                              VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
   const ProtocolEntry& entry = find_protocol(experiment);
   if (experiment.only_measures) return;
-  name_stopping_strategies(experiment, result);
+  name_never_correct(experiment, false, result);
   const char* const churned =
       entry.has_durable ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
   if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);
@@ -168,7 +172,7 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
     // A pause of no length keeps the run going until then.
     earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});
     VerbResult found = simulate(earlier, verb);
-    if (add_broken_safety(experiment, found, before_crash_of(process), result)) result.traces = std::move(found.traces);
+    if (add_broken_safety(experiment, found, process, result)) result.traces = std::move(found.traces);
   }
 }
 

@@ -13,10 +13,12 @@ inline constexpr const char* kChurnedAreNotCorrect = "processes under churn do n
 // Adds a limit to the scope if there were more.
 void name_unjudged(std::size_t crashes, VerbResult& result);
 
-// Adds a limit if a strategy stops a server. Its time is not planned, so the run cannot be judged up to it.
-void name_stopping_strategies(const Experiment& experiment, VerbResult& result);
+// Adds a limit for a server that a strategy stops, at a time that is not planned, and for one that restarts without
+// durable state. `has_kills`: whether this verb carries out deploy/kills.
+void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult& result);
 
-// Adds what a real run violates before each such crash. `replay` must not call this again.
+// Adds what a real run violates before each such crash. A process whose crash never came counts as correct.
+// `replay` must not call this again.
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);
 

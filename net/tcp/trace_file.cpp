@@ -188,6 +188,7 @@ void TraceFile::continue_from(const std::string& text, std::uint64_t durable_lin
   std::string line;
   std::getline(lines, line);
   size_ = line.size() + 1;
+  std::optional<world::TraceStep> crash;  // a recorded one moves to the first step that is cut off
   while (std::getline(lines, line)) {
     if (line.empty()) {  // parse_trace passes over these too
       ++size_;
@@ -195,18 +196,18 @@ void TraceFile::continue_from(const std::string& text, std::uint64_t durable_lin
     }
     const nlohmann::json step = nlohmann::json::parse(line);
     const auto persists = step.find(kPersists);
-    if (lines_ >= durable_line && persists != step.end() && *persists == true) break;
+    if (lines_ >= durable_line && persists != step.end() && *persists == true) {
+      crash = crash_after(step, ProcessId{step.at("process").get<std::uint32_t>()}, 0);
+      break;
+    }
     ++lines_;
     size_ += line.size() + 1;
     if (const auto sends = step.find("sends"); sends != step.end()) payloads_ += sends->size();
     payloads_ += step.value("sent", std::uint64_t{0});
   }
-  const auto [last, end] = last_line(file_);
+  const bool had_crash = is_crash(last_line(file_).first);
   if (!file_.truncate(size_)) throw EnvironmentError(path_ + ": cannot cut off steps that did not happen");
-  // The crash did happen.
-  if (end > size_ && is_crash(last) && lines_ > 0 && !is_crash(last_line(file_).first) &&
-      write(faults::write_json(last) + '\n'))
-    ++lines_;
+  if (crash && had_crash && lines_ > 0 && !ended_ && !is_crash(last_line(file_).first)) (void)append(*crash, false);
 }
 
 void TraceFile::append_crash(ProcessId self) {

@@ -94,10 +94,17 @@ class Verdicts(RealCase):
         self.result(0, f"replay {traces} {source} --out replayed")
 
     def test_a_kill_is_final_if_the_run_ends_before_its_restart(self):
-        deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 50, "restart_after_ms": 60_000}]}
-        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 70}, "deploy": deploy}
-        self.result(3, f"up --time-limit 1.5 --source {HERE}/take_over.py", plan)
-        self.assertEqual(self.verdicts["one_leader"], "holds")
+        deploy = {"tick_ms": 10, "kills": [{"on_output": "Holds", "after_ms": 50, "restart_after_ms": 60_000}]}
+        plan = {"protocol": "borrower", "n": 3, "t": 1, "parameters": {"hold": 50}, "deploy": deploy}
+        self.result(3, f"up --time-limit 1.5 --source {HERE}/borrower.py", plan)
+        self.assertEqual(self.verdicts["one_holds"], "holds")
+        self.assertIn("a process is faulty once it restarts", self.said)
+
+    def test_a_run_that_ends_with_a_full_disk_is_undecided(self):
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 10**6}, "deploy": {"tick_ms": 10}}
+        plan["faults"] = {"pauses": [{"process": 0, "from_tick": 0, "until_tick": 10**6, "by": "full_disk"}]}
+        self.result(3, f"up --time-limit 0.5 --source {HERE}/take_over.py", plan)
+        self.assertIn("the disk of process 0 was still full", self.said)
 
     def test_a_process_that_never_crashes_owes_its_answer(self):
         plan = {"protocol": "borrower", "n": 3, "t": 1, "parameters": {"hold": 10**6}, "deploy": {"tick_ms": 10}}

@@ -56,26 +56,32 @@ TEST(TraceFile, GoesOnBehindTheLastDurableStep) {
 
 TEST(TraceFile, HasACrashOnceAndAtTheTimeThatTheLauncherGave) {
   const TempFolder folder;
-  for (const std::uint64_t killed_at : {0U, 50U}) {  // 0: nobody has recorded it
-    const std::string path = folder.file("node-" + std::to_string(killed_at));
+  struct Case {
+    std::uint64_t killed_at;  // 0: nobody has recorded it
+    std::uint64_t durable_line;
+    std::uint64_t crash_tick;
+  };
+  for (const auto [killed_at, durable_line, crash_tick] : {Case{50, 2, 50}, Case{50, 0, 9}, Case{0, 0, 7}}) {
+    const std::string path = folder.file("node-" + std::to_string(crash_tick));
+    const std::size_t lines = durable_line > 0 ? 3 : 2;
     {
       TraceFile file(path, header(), 0);
       record_crash(path, ProcessId{0}, 1);  // it has no step yet
       world::TraceStep long_step = timer(7);
       long_step.text.assign(20'000, 'x');
       file.append(long_step, false);
-      file.append(timer(9), true);  // this never becomes durable
+      file.append(timer(9), true);
     }
     append_text(path, "{\"kind\": \"ti");
     if (killed_at > 0) record_crash(path, ProcessId{0}, killed_at);
-    TraceFile restarted(path, header(), 0);
+    TraceFile restarted(path, header(), durable_line);
     restarted.append_crash(ProcessId{0});
     record_crash(path, ProcessId{0}, 90);  // killed again before a step
     const world::Trace whole = world::read_trace(path);
-    ASSERT_EQ(whole.steps.size(), 2U);
-    EXPECT_EQ(restarted.lines(), 2U);
-    EXPECT_EQ(whole.steps[1].kind, world::EventKind::kCrash);
-    EXPECT_EQ(whole.steps[1].tick, killed_at > 0 ? killed_at : 7U);
+    ASSERT_EQ(whole.steps.size(), lines);
+    EXPECT_EQ(restarted.lines(), lines);
+    EXPECT_EQ(whole.steps.back().kind, world::EventKind::kCrash);
+    EXPECT_EQ(whole.steps.back().tick, crash_tick);
   }
 }
 
