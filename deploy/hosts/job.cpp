@@ -52,6 +52,10 @@ void add_bottleneck(const UsageLog& usage, const Job& job, const FinishedRun& ru
   used.has_faults = !all_faults(job.experiment(), run).empty();
   used.has_sessions = job.has_generators();
   used.outage_seconds = outage_within(details.at("operations"), result.seconds);
+  if (result.metrics["operations_per_second"] <= 0) {  // a late start is no stall, but it may fill the measurement
+    used.outage_seconds = result.seconds;
+    used.has_spare_capacity = false;
+  }
   for (const char* name : {"generator_share", "has_spare_capacity", "quickest_seconds"}) details.erase(name);
   if (job.load->rate <= 0 || result.metrics["overloaded"] > 0) details["bottleneck"] = name_bottleneck(used);
 }
