@@ -119,19 +119,12 @@ void LocalCluster::begin_at(Clock::time_point tick_zero) {
                    false);
 }
 
-void LocalCluster::record_crash(std::uint32_t id) {
-  const auto at = std::exchange(processes_[id].crashed_at, std::nullopt);
-  if (!at) return;
-  const auto tick = static_cast<std::uint64_t>(at->time_since_epoch() / std::chrono::microseconds(1));
-  tcp::record_crash(files().trace_path(id), ProcessId{id}, tick);
-}
-
 // A node counts from its own start, so the usage of a process is the sum over its lives.
 void LocalCluster::retire(std::uint32_t id) {
   Process& process = processes_[id];
   if (!process.child) return;
   process.child->end();
-  record_crash(id);
+  record_crash(id, false);
   read_outputs(id);
   process.usage["cpu_seconds"] += process.child->cpu_seconds();
   for (const char* name : {"bytes_in", "bytes_out", "syncs", "sync_seconds", "signatures", "signatures_off_loop",
@@ -320,7 +313,7 @@ void LocalCluster::watch_exits() {
     if (!status) continue;
     if (process.failing_since) injected_.push_back({"disk crash", id, *process.failing_since, Clock::now()});
     if (process.failing_since && !process.crashed_at) process.crashed_at.emplace();  // in the write of its last step
-    record_crash(id);
+    record_crash(id, true);
     if (process.expected_down) continue;
     failure_ = fmt::format("process {} ended by itself with status {}", id, *status);
     if (const std::string words = last_words(id); !words.empty()) failure_ += ": " + words;

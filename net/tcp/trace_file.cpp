@@ -251,6 +251,25 @@ void record_crash(const std::string& path, ProcessId process, std::uint64_t tick
   static_cast<void>(file.write_at(end, as_bytes(faults::write_json(world::step_to_json(*crash)) + '\n')));
 }
 
+std::optional<std::uint64_t> cut_off_lost_steps(const std::string& path, std::uint64_t tick) {
+  const File file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  if (!file.is_open()) return std::nullopt;
+  const std::string text = whole_lines(path, file);
+  std::optional<std::uint64_t> first;
+  std::size_t size = text.size();
+  for (std::size_t end = text.size(); end > 1;) {  // backwards, since the trace may be long
+    const std::size_t begin = text.rfind('\n', end - 2) + 1;
+    const nlohmann::json step = nlohmann::json::parse(text.substr(begin, end - begin), nullptr, false);
+    if (!step.contains("tick") || !step["tick"].is_number_unsigned() || step["tick"] < tick) break;
+    if (step.contains(kPersists)) {
+      first = step["tick"].get<std::uint64_t>();
+      size = begin;
+    }
+    end = begin;
+  }
+  return file.truncate(size) ? first : std::nullopt;
+}
+
 MergedTrace merge_traces(const std::vector<world::Trace>& traces, Unsent unsent) {
   MergedTrace merged = Merger(traces, unsent).run();
   auto& steps = merged.trace.steps;

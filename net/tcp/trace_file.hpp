@@ -13,6 +13,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -66,6 +67,10 @@ class TraceFile {
 // A node cannot record its own death, so its launcher does, once the node has exited. `tick` is on the nodes' clock,
 // and is raised to that of the last step. A trace that has ended, has no step or ends in a crash stays as it is.
 void record_crash(const std::string& path, ProcessId process, std::uint64_t tick);
+
+// For a node that never restarts, and whose disk has failed since `tick`: cuts off the steps from the first one that
+// persists after that, as a restart would. Returns the tick of that step, if there is one.
+std::optional<std::uint64_t> cut_off_lost_steps(const std::string& path, std::uint64_t tick);
 
 // What becomes of deliveries whose send is in none of the traces. They are kept, at the time of their tick; or the
 // merged trace ends before the first one that nothing else can precede: for traces that are cut off somewhere, being

@@ -100,6 +100,13 @@ class Verdicts(RealCase):
         self.assertEqual(self.verdicts["one_holds"], "holds")
         self.assertIn("a process is faulty once it restarts", self.said)
 
+    def test_an_output_counts_only_if_its_step_has_reached_the_disk(self):
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 50}, "deploy": {"tick_ms": 10}}
+        for cause in ("sync_error", "torn_write"):
+            plan["faults"] = {"crashes": [{"process": 1, "at_tick": 20, "by": cause}]}
+            self.result(0, f"up --time-limit 1 --source {HERE}/take_over.py", plan)
+            self.assertEqual(self.verdicts["one_has_a_term"], "holds")
+
     def test_a_run_that_ends_with_a_full_disk_is_undecided(self):
         plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 10**6}, "deploy": {"tick_ms": 10}}
         plan["faults"] = {"pauses": [{"process": 0, "from_tick": 0, "until_tick": 10**6, "by": "full_disk"}]}
