@@ -49,7 +49,15 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
     in_transit -= amount;
     has_payment = true;
   };
-  std::visit(Overloaded{[&](const Started&) { ++totals.started; },
+  std::visit(Overloaded{[&](const problems::InvoiceIssued& event) {
+                          payments.note(who, event);
+                          if (payments.is_timely && correct.contains(event.payer))
+                            unstarted.insert(event.invoice.number);
+                        },
+                        [&](const Started& start) {
+                          ++totals.started;
+                          unstarted.erase(start.payment);
+                        },
                         [&](const Ended& payment) {
                           count_payment(totals, payment);
                           owed[who] -= payment.delivered + payment.fees + payment.upfront;
@@ -70,7 +78,11 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                           owed[who] -= cost.upfront;
                         },
                         [&](const Closed& books) {
-                          if (is_faultless(*this) && books.funds != owed[who]) has_wrong_books = true;
+                          if (!is_faultless(*this)) return;
+                          // A router keeps what it was offered beyond its advertised fee.
+                          const auto surplus = static_cast<std::int64_t>(books.funds - owed[who]);
+                          if (surplus < 0) has_wrong_books = true;
+                          in_transit -= books.funds - owed[who];
                         },
                         [&](const PaidOut& chain) {
                           check_payouts(*this, chain.payouts);

@@ -84,6 +84,7 @@ struct RoutedFunds {
   bool is_settled = false;
   PropertySet violations;
   Routed payments;
+  std::set<std::uint64_t> unstarted;  // the invoices of correct payers, where no message is lost
   std::uint64_t load_ticks = 0;
   std::vector<std::string> reasons;  // for the explanation of a violation
 
@@ -93,7 +94,7 @@ struct RoutedFunds {
   PropertySet unpromised() const { return renumbered(payments.unpromised()); }
   PropertySet witnessed() const { return PropertySet::of_if(has_payment, kPayment); }
   PropertySet unfulfilled() const {
-    return PropertySet::of_if(totals.ended < totals.started, kPaymentsEnd) |
+    return PropertySet::of_if(totals.ended < totals.started || !unstarted.empty(), kPaymentsEnd) |
            PropertySet::of_if(!is_settled, kSettlement);
   }
   PropertySet tested_by(ProcessId who, const Output& output) const {

@@ -72,7 +72,8 @@ struct CommittedFunds {
   PropertySet unpromised() const { return funds.unpromised(); }
   PropertySet witnessed() const { return funds.witnessed(); }
   PropertySet unfulfilled() const {
-    return funds.unfulfilled().without(PropertySet::of_if(paying.empty(), Funds::kPaymentsEnd));
+    return funds.unfulfilled().without(
+        PropertySet::of_if(paying.empty() && funds.unstarted.empty(), Funds::kPaymentsEnd));
   }
   PropertySet tested_by(ProcessId who, const Output& output) const;
   static std::optional<Operation> operation_of(const Output& output);

@@ -32,6 +32,7 @@ struct RouterFee {
 // From whoever hands out the invoices. If it reports one, it reports all, and payers' reports are compared with them.
 struct InvoiceIssued {
   InvoiceId invoice;
+  ProcessId payer = {};
 };
 // A payer has paid an invoice, or a part of it, and these fees for its route.
 struct InvoicePaid {

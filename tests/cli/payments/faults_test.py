@@ -44,6 +44,7 @@ HASTY = Edit(
     """if (BUG) step.context.send(chain_of(step.config), Claim{found->second.htlc, preimage, shares});
        step.context.send(step.graph.tail(id.arc), Fulfil{id, preimage, shares});""",
 )
+BUSY = Edit("payer.cpp", "if (step.node.jammer ||", "if ((BUG && !step.node.payments.empty()) || step.node.jammer ||")
 OTHERS = {
     "policy": POLICY,
     "upfront": UPFRONT,
@@ -51,6 +52,7 @@ OTHERS = {
     "twice": TWICE,
     "waived": WAIVED,
     "hasty": HASTY,
+    "busy": BUSY,
 }
 EDITS = {bug.name: bug for bug in THEFTS} | {
     name: Bug("lightning_network", name, number, "", "", (edit,))
@@ -64,7 +66,7 @@ def only(name: str) -> str:
 
 
 class Faults(PaymentCase):
-    def edited(self, name: str, status: int, line: str) -> dict[str, str]:
+    def edited(self, name: str, status: int | tuple[int, int], line: str) -> dict[str, str]:
         environment = os.environ | {"MUTANT": str(EDITS[name].number if name else 0)}
         return dict(self.parley(status, f"{line} --source '{self.copy}'", env=environment))
 
@@ -118,6 +120,9 @@ class Faults(PaymentCase):
         self.edited("unchecked_fee", 1, "attack e.json --budget 200000")
         for line in ("simulate e.json", "replay out/simulate-violation.trace.jsonl"):
             self.assertEqual(self.edited("forgetful", 1, line)["no_honest_loss"], "violated")
+        self.experiment(channels=run["channels"], schedule=[payment(0, 2, 99), payment(0, 2, 50)])
+        self.assertEqual(self.edited("", 0, "simulate e.json")["payments_end"], "holds")
+        self.assertNotEqual(self.edited("busy", (1, 3), "simulate e.json")["payments_end"], "holds")
 
     def check_second_payment(self) -> None:
         """The cheaper route has no funds, so the payment takes two attempts."""
