@@ -83,7 +83,8 @@ void Node<P>::boot() {
   world::Event<P> event{world::EventKind::kStart, self_, {}, {}, {}, {}};
   TraceFile* const trace = core_.trace();
   if (trace != nullptr && trace->lines() > 0) {
-    if (!trace->ended()) trace->append_crash(self_);
+    event.kind = world::EventKind::kCrash;
+    if (!trace->ended()) trace->append_crash(world::describe_step<P>(0, event, local_, {}, 0));
     event.kind = world::EventKind::kRestart;
   }
   if constexpr (kDurable && requires { P::before_start(config_, self_, local_.durable); }) {

@@ -210,8 +210,11 @@ void TraceFile::continue_from(const std::string& text, std::uint64_t durable_lin
   if (crash && had_crash && lines_ > 0 && !ended_ && !is_crash(last_line(file_).first)) (void)append(*crash, false);
 }
 
-void TraceFile::append_crash(ProcessId self) {
-  if (const auto crash = crash_after(last_line(file_).first, self, 0)) (void)append(*crash, false);
+void TraceFile::append_crash(world::TraceStep crash) {
+  const auto dated = crash_after(last_line(file_).first, ProcessId{crash.process}, 0);
+  if (!dated) return;
+  crash.tick = dated->tick;
+  (void)append(crash, false);
 }
 
 std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists) {

@@ -44,7 +44,7 @@ class TraceFile {
   std::uint64_t append(const world::TraceStep& step, bool persists);
 
   // For a node that starts again. Unless its launcher has recorded the crash, it gets the time of the last step.
-  void append_crash(ProcessId self);
+  void append_crash(world::TraceStep crash);
 
   bool ended() const { return ended_; }
   bool failed() const { return failed_; }  // ended by damage or for want of room, in this process

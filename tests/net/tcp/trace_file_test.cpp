@@ -75,7 +75,9 @@ TEST(TraceFile, HasACrashOnceAndAtTheTimeThatTheLauncherGave) {
     append_text(path, "{\"kind\": \"ti");
     if (killed_at > 0) record_crash(path, ProcessId{0}, killed_at);
     TraceFile restarted(path, header(), durable_line);
-    restarted.append_crash(ProcessId{0});
+    world::TraceStep crash;
+    crash.kind = world::EventKind::kCrash;
+    restarted.append_crash(crash);
     record_crash(path, ProcessId{0}, 90);  // killed again before a step
     const world::Trace whole = world::read_trace(path);
     ASSERT_EQ(whole.steps.size(), lines);
