@@ -43,10 +43,13 @@ struct Closed {
 struct PaidOut {
   PerProcess<Msat> payouts;
 };
-using Output =
+// lightning_routed stores reports on disk, so an alternative keeps its index.
+template <class... More>
+using OutputWith =
     std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut, problems::InvoicePaid,
                  problems::InvoiceIncome, problems::RelayEnded, problems::ForcedClose, problems::NoTimeToWait,
-                 PaymentRow, NodeRow, problems::ClosedOnChain, problems::InvoiceIssued>;
+                 PaymentRow, NodeRow, More..., problems::ClosedOnChain, problems::InvoiceIssued>;
+using Output = OutputWith<>;
 
 struct RoutedFunds {
   enum Property : std::uint8_t { kConservation, kNoHonestLoss, kPayment, kPaymentsEnd, kSettlement, kFirstRouted };

@@ -68,7 +68,6 @@ void report_if_forced(Step& step, const Block& block, ProcessId sender, const Tr
   const ArcId arc = 2 * transaction.channel;
   const ProcessId peer = step.graph.tail(arc) == sender ? step.graph.head(arc) : step.graph.tail(arc);
   step.reports.emplace_back(problems::ClosedOnChain{sender, peer, transaction.channel});
-  step.must_save = true;
 }
 
 void announce(Step& step, const Chain& chain) {

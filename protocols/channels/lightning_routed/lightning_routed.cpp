@@ -12,7 +12,7 @@ void finish(Step& step) {
   if (step.must_save) {
     disk.last = {disk.last.earlier + disk.last.reports.size()};
     for (const Report& report : step.reports)
-      if (!std::visit([]<class T>(const T&) { return kIsRow<T>; }, report)) disk.last.reports.push_back(report);
+      if (std::visit([]<class T>(const T&) { return kIsRepeated<T>; }, report)) disk.last.reports.push_back(report);
     step.context.persist(disk);
   }
   for (const Report& report : step.reports) std::visit([&](const auto& output) { step.context.emit(output); }, report);

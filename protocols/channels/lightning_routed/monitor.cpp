@@ -49,7 +49,7 @@ void note(CommittedFunds& monitor, ProcessId /*who*/, const Reckoning& end) {
 template <class T>
 void count_report(CommittedFunds& monitor, ProcessId who, const T& report) {
   if constexpr (!kIsRow<T>) {
-    ++monitor.reports[who];
+    if constexpr (kIsRepeated<T>) ++monitor.reports[who];
     const bool is_chain = who.value == monitor.funds.owed.size();
     if (is_chain || monitor.funds.correct.contains(who)) note(monitor, who, report);
   }

@@ -32,7 +32,7 @@ struct Extended<std::variant<Known...>, More...> {
   using Type = std::variant<Known..., More...>;
 };
 
-using Report = Extended<network::Output, PeerRejected, DustBurnt, Reckoning, IgnoredBlocks>::Type;
+using Report = network::OutputWith<PeerRejected, DustBurnt, Reckoning, IgnoredBlocks>;
 
 // The reports of a process's last step that changed its disk. A crash may have come between the write and these, so
 // the process repeats them when it restarts.
@@ -42,9 +42,13 @@ struct LastReports {
 };
 using Output = Extended<Report, LastReports>::Type;
 
-// Rows are for tables alone. They are neither counted nor repeated.
+// Rows are for tables alone.
 template <class T>
 inline constexpr bool kIsRow = std::is_same_v<T, network::PaymentRow> || std::is_same_v<T, network::NodeRow>;
+// The others are not counted either. A node submits its close again, and an unreported invoice was never sent.
+template <class T>
+inline constexpr bool kIsRepeated =
+    !kIsRow<T> && !std::is_same_v<T, problems::ClosedOnChain> && !std::is_same_v<T, problems::InvoiceIssued>;
 
 struct CommittedFunds {
   using Funds = network::RoutedFunds;
