@@ -53,7 +53,7 @@ struct RelayEnded {
 // A node has closed a channel on the chain, without its peer's consent.
 struct ForcedClose {
   ProcessId peer;
-  std::uint32_t channel = 0;  // both ends give the same number, which tells parallel channels apart
+  std::uint32_t channel = 0;               // both ends give the same number, which tells parallel channels apart
   std::vector<std::uint64_t> claims = {};  // the numbers of the HTLCs that it can claim in that channel
 };
 // A node has learned of a claim so late that it cannot wait for the peer's answer. That is a cause for closing, for as
@@ -110,7 +110,7 @@ struct RoutedPayments {
   bool is_timely = true;  // every message arrives before its sender gives up; otherwise any close may have a cause
   std::map<InvoiceId, Account> accounts = {};
   std::set<std::array<std::uint64_t, 4>> excused = {};  // a node, its peer, their channel, and a claim that cannot wait
-  std::set<std::array<std::uint32_t, 3>> closed = {};      // by force: the lower node, the higher, and the channel
+  std::set<std::array<std::uint32_t, 3>> closed = {};   // by force: the lower node, the higher, and the channel
   std::set<InvoiceId> issued = {};
   PropertySet exercised = {};
   PropertySet violations = {};
