@@ -33,7 +33,7 @@ void issue_invoices(const Config& config, Chain& chain, Context<Protocol>& conte
     if (due > now) return context.set_timer(Due::kInvoice, Ticks{due - now});
     const ScheduledPayment payment = next_payment(config, chain, context);
     const Invoice invoice{payment.to, chain.invoices, payment.amount};
-    context.emit(problems::InvoiceIssued{id_of(invoice), payment.from});
+    context.emit(problems::InvoiceIssued{id_of(invoice), payment.from, fee_limit(config, invoice.amount)});
     context.send(payment.from, Pay{invoice});
   }
   context.set_timer(Due::kShutdown, Ticks{config.patience_ticks});

@@ -20,6 +20,13 @@ void count_payment(RoutedFunds::Totals& totals, const Ended& payment) {
   totals.victim_missed += payment.victim_missed;
 }
 
+// The books would have that payment twice.
+void blame_second_end(RoutedFunds& funds, ProcessId payer, const Ended& payment) {
+  funds.violations.insert(RoutedFunds::kConservation);
+  funds.reasons.push_back('p' + std::to_string(payer.value) + " reports the end of the payment " +
+                          std::to_string(payment.payment) + ", which is not open");
+}
+
 void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   Msat sum = 0;
   for (const Msat payout : payouts) sum += payout;
@@ -57,8 +64,10 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                         [&](const Started& start) {
                           ++totals.started;
                           unstarted.erase(start.payment);
+                          open.emplace(start.payment, who);
                         },
                         [&](const Ended& payment) {
+                          if (open.erase(payment.payment) == 0) blame_second_end(*this, who, payment);
                           count_payment(totals, payment);
                           owed[who] -= payment.delivered + payment.fees + payment.upfront;
                           in_transit += payment.delivered + payment.fees;

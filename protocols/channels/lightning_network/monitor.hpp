@@ -56,7 +56,8 @@ struct RoutedFunds {
   using Routed = problems::RoutedPayments;
   static constexpr std::array kProperties{
       PropertyInfo{"conservation", PropertyKind::kAlways,
-                   "the chain pays out the deposits; without faults, payers spend what payees and routers get",
+                   "the chain pays out the deposits, and a payment ends once; without faults, payers spend what payees "
+                   "and routers get",
                    "a settlement"},
       PropertyInfo{"no_honest_loss", PropertyKind::kAlways,
                    "a correct node is paid its deposits, minus its payments, plus its income and its advertised fees",
@@ -88,6 +89,7 @@ struct RoutedFunds {
   PropertySet violations;
   Routed payments;
   std::set<std::uint64_t> unstarted;  // the invoices of correct payers, where no message is lost
+  std::map<std::uint32_t, ProcessId> open;  // the payments that have started and not ended, with their payers
   std::uint64_t load_ticks = 0;
   std::vector<std::string> reasons;  // for the explanation of a violation
 
@@ -97,7 +99,7 @@ struct RoutedFunds {
   PropertySet unpromised() const { return renumbered(payments.unpromised()); }
   PropertySet witnessed() const { return PropertySet::of_if(has_payment, kPayment); }
   PropertySet unfulfilled() const {
-    return PropertySet::of_if(totals.ended < totals.started || !unstarted.empty(), kPaymentsEnd) |
+    return PropertySet::of_if(!open.empty() || !unstarted.empty(), kPaymentsEnd) |
            PropertySet::of_if(!is_settled, kSettlement);
   }
   PropertySet tested_by(ProcessId who, const Output& output) const {

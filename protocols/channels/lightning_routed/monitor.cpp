@@ -5,10 +5,6 @@ namespace {
 
 void note(CommittedFunds& monitor, ProcessId who, const network::Output& output) {
   monitor.funds.observe(who, output);
-  if (std::holds_alternative<network::Started>(output)) ++monitor.paying[who];
-  const auto payer = monitor.paying.find(who);
-  if (std::holds_alternative<network::Ended>(output) && payer != monitor.paying.end() && --payer->second == 0)
-    monitor.paying.erase(payer);
 }
 
 void note(CommittedFunds& monitor, ProcessId who, const PeerRejected& rejection) {
@@ -34,7 +30,7 @@ void note(CommittedFunds& monitor, ProcessId /*who*/, const Reckoning& end) {
     if (monitor.inexcusable.contains(node)) return;
     if (funds.correct.contains(node)) ++monitor.absentees;
     funds.correct.erase(node);
-    monitor.paying.erase(node);
+    std::erase_if(funds.open, [&](const auto& payment) { return payment.second == node; });
     funds.payments.excuse(node);
   });
   monitor.burnt_dust = end.dust;

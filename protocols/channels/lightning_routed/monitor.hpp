@@ -1,8 +1,6 @@
 // The monitor of lightning_network, for nodes that restart, miss blocks and lose dust.
 #pragma once
 
-#include <map>
-
 #include "protocols/channels/lightning_network/monitor.hpp"
 #include "protocols/channels/lightning_routed/transactions.hpp"
 
@@ -45,7 +43,8 @@ using Output = Extended<Report, LastReports>::Type;
 // Rows are for tables alone.
 template <class T>
 inline constexpr bool kIsRow = std::is_same_v<T, network::PaymentRow> || std::is_same_v<T, network::NodeRow>;
-// The others are not counted either. A node submits its close again, and an unreported invoice was never sent.
+// Whether a report belongs in LastReports. A crash loses nothing with the two that only the chain makes: the node
+// submits its close again, and an invoice that was not reported was not sent either.
 template <class T>
 inline constexpr bool kIsRepeated =
     !kIsRow<T> && !std::is_same_v<T, problems::ClosedOnChain> && !std::is_same_v<T, problems::InvoiceIssued>;
@@ -67,18 +66,14 @@ struct CommittedFunds {
   std::vector<std::string> reasons = {};  // one, once a correct node has rejected a correct peer
   std::uint32_t absentees = 0;            // among the correct nodes
   Msat burnt_dust = 0;
-  ProcessSet inexcusable = {};                     // they have ignored blocks that reached them
-  std::map<ProcessId, std::uint64_t> paying = {};  // how many open payments each correct payer has, if any
+  ProcessSet inexcusable = {};  // they have ignored blocks that reached them
 
   void observe(ProcessId who, const Output& output);
   PropertySet broken() const { return funds.broken() | PropertySet::of_if(!reasons.empty(), kCooperation); }
   static PropertySet untestable() { return Funds::untestable(); }
   PropertySet unpromised() const { return funds.unpromised(); }
   PropertySet witnessed() const { return funds.witnessed(); }
-  PropertySet unfulfilled() const {
-    return funds.unfulfilled().without(
-        PropertySet::of_if(paying.empty() && funds.unstarted.empty(), Funds::kPaymentsEnd));
-  }
+  PropertySet unfulfilled() const { return funds.unfulfilled(); }
   PropertySet tested_by(ProcessId who, const Output& output) const;
   static std::optional<Operation> operation_of(const Output& output);
   std::vector<std::pair<std::string_view, double>> measures() const;

@@ -33,6 +33,7 @@ struct RouterFee {
 struct InvoiceIssued {
   InvoiceId invoice;
   ProcessId payer = {};
+  std::uint64_t max_fee = UINT64_MAX;  // that the payer allows for all parts together
 };
 // A payer has paid an invoice, or a part of it, and these fees for its route.
 struct InvoicePaid {
@@ -63,7 +64,7 @@ struct NoTimeToWait {
   std::uint32_t channel = 0;
   std::uint64_t claim = 0;
 };
-// From the chain: it has confirmed what only a forced close publishes. This shows a close that its node did not report.
+// From the chain: it has got what only a forced close publishes. This shows a close that its node did not report.
 struct ClosedOnChain {
   ProcessId closer;
   ProcessId peer;
@@ -88,7 +89,7 @@ struct RoutedPayments {
                    "a channel between correct nodes is not closed by force while there is time to wait for the peer",
                    "a settlement"},
       PropertyInfo{"paid_once", PropertyKind::kAlways,
-                   "correct payers pay no more for an invoice than it asks, beside the fees",
+                   "correct payers pay no more for an invoice than it asks, beside the fees that they allow",
                    "a settlement after a correct node has paid"}};
   // Many thefts close a channel on the way. A campaign that finds only this violated goes on to look for a loss.
   static constexpr PropertyInfo kEarlySign = kProperties[kNoForcedClose];
@@ -104,6 +105,7 @@ struct RoutedPayments {
     std::uint64_t income = 0;
     bool is_due = false;
     std::vector<Relay> relays = {};
+    std::uint64_t fees = 0;
   };
 
   ProcessSet correct;
@@ -111,7 +113,7 @@ struct RoutedPayments {
   std::map<InvoiceId, Account> accounts = {};
   std::set<std::array<std::uint64_t, 4>> excused = {};  // a node, its peer, their channel, and a claim that cannot wait
   std::set<std::array<std::uint32_t, 3>> closed = {};   // by force: the lower node, the higher, and the channel
-  std::set<InvoiceId> issued = {};
+  std::map<InvoiceId, std::uint64_t> issued = {};       // with max_fee
   PropertySet exercised = {};
   PropertySet violations = {};
   std::vector<std::string> reasons = {};  // for the explanation of a violation
@@ -126,7 +128,7 @@ struct RoutedPayments {
   static PropertySet untestable() { return PropertySet::of_if(true, kPayeePaid, kRoutersPaid, kPaidOnce); }
   PropertySet unpromised() const { return PropertySet::of_if(!is_timely, kNoForcedClose); }
 
-  void note(ProcessId /*who*/, const InvoiceIssued& event) { issued.insert(event.invoice); }
+  void note(ProcessId /*who*/, const InvoiceIssued& event) { issued.emplace(event.invoice, event.max_fee); }
   void note(ProcessId who, const InvoicePaid& paid) {
     if (!correct.contains(who)) return;
     if (!issued.empty() && !issued.contains(paid.invoice)) blame_altered(who, paid.invoice);
@@ -135,11 +137,16 @@ struct RoutedPayments {
     if (const std::uint64_t sum = accounts[paid.invoice].paid += paid.amount; sum > paid.invoice.amount)
       violate(kPaidOnce, "the payer " + name_of(who) + " pays " + std::to_string(sum) + " for an invoice of " +
                              std::to_string(paid.invoice.amount));
+    std::uint64_t& fees = accounts[paid.invoice].fees;
     for (const auto& [router, fee] : paid.fees) {
+      fees += fee;
       if (!correct.contains(router)) continue;
       relay_of(paid.invoice, router).due += fee;
       exercised.insert(kRoutersPaid);
     }
+    if (const auto terms = issued.find(paid.invoice); terms != issued.end() && fees > terms->second)
+      violate(kPaidOnce, "the payer " + name_of(who) + " pays " + std::to_string(fees) + " in fees, but allows only " +
+                             std::to_string(terms->second));
   }
   void note(ProcessId /*who*/, const InvoiceIncome& income) {
     owe_payee(income.invoice);
@@ -200,7 +207,7 @@ struct RoutedPayments {
   }
   void blame_altered(ProcessId payer, const InvoiceId& paid) {
     const auto next = issued.lower_bound(paid);
-    const bool is_less = next != issued.end() && next->payee == paid.payee && next->number == paid.number;
+    const bool is_less = next != issued.end() && next->first.payee == paid.payee && next->first.number == paid.number;
     if (is_less && !correct.contains(paid.payee)) return;
     violate(is_less ? kPayeePaid : kPaidOnce,
             "the payer " + name_of(payer) + " pays the invoice " + std::to_string(paid.number) + " of " +

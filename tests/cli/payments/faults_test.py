@@ -45,7 +45,17 @@ HASTY = Edit(
        step.context.send(step.graph.tail(id.arc), Fulfil{id, preimage, shares});""",
 )
 BUSY = Edit("payer.cpp", "if (step.node.jammer ||", "if ((BUG && !step.node.payments.empty()) || step.node.jammer ||")
+LAVISH = Edit("routing.cpp", "if (fees > fee_limit(", "if (!BUG && fees > fee_limit(")
+PADDED = Edit("routing.cpp", "amount += terms.fee(amount);", "amount += terms.fee(amount) + (BUG ? 1 : 0);")
+ECHO = Edit(
+    "payer.cpp",
+    "  step.context.emit(payment.result);",
+    "if (BUG) step.context.emit(Ended{number}); step.context.emit(payment.result);",
+)
 OTHERS = {
+    "lavish": LAVISH,
+    "padded": PADDED,
+    "echo": ECHO,
     "policy": POLICY,
     "upfront": UPFRONT,
     "forgetful": FORGETFUL,
@@ -94,6 +104,7 @@ class Faults(PaymentCase):
         self.explore_other_terms()
         self.check_plain_experiments()
         self.check_second_payment()
+        self.check_payers_books()
 
     def explore_other_terms(self) -> None:
         """The adversary's offers do not depend on whether the honest payment fits, and include upfront fees."""
@@ -123,6 +134,17 @@ class Faults(PaymentCase):
         self.experiment(channels=run["channels"], schedule=[payment(0, 2, 99), payment(0, 2, 50)])
         self.assertEqual(self.edited("", 0, "simulate e.json")["payments_end"], "holds")
         self.assertNotEqual(self.edited("busy", (1, 3), "simulate e.json")["payments_end"], "holds")
+
+    def check_payers_books(self) -> None:
+        run = {"channels": [channel(0, 1), channel(1, 2, base_fee=30)], "schedule": [payment(0, 2, 100)]}
+        self.experiment(**run, max_fee=29)
+        self.assertEqual(self.edited("lavish", 1, "simulate e.json")["paid_once"], "violated")
+        self.assertIn("pays 30 in fees, but allows only 29", self.said)
+        self.experiment(**run, max_fee=31)
+        self.edited("padded", 0, "simulate e.json")  # a router may be offered more than it asks
+        self.assertEqual(self.result["metrics"]["fee"], 31)
+        self.assertEqual(self.edited("echo", 1, "simulate e.json")["conservation"], "violated")
+        self.assertIn("p0 reports the end of the payment 0, which is not open", self.said)
 
     def check_second_payment(self) -> None:
         """The cheaper route has no funds, so the payment takes two attempts."""
