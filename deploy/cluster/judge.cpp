@@ -57,11 +57,8 @@ class RunJudge {
   void replay_trace(tcp::MergedTrace& merged) {
     world::Trace& trace = merged.trace;
     if (trace.steps.empty() && !run_.failure.empty() && tally_.failures.empty()) throw EnvironmentError(run_.failure);
-    run_.files.cut_at_first_end(experiment_, merged);
     is_trace_cut_ = merged.unsent > 0;
-    if (trace.experiment != experiment_.document || experiment_.churn || run_.kills > 0 ||
-        !experiment_.faults.crashes.empty())
-      run_.files.record_faults(trace);
+    if (trace.experiment != experiment_.document || experiment_.churn) run_.files.record_faults(trace);
     as_run_ = with_recorded_faults(experiment_, trace);
     result_ = entry_.replay(as_run_, trace);
     if (keeps_trace() || !tally_.failures.empty()) {

@@ -97,7 +97,7 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
   if (goal.keeps_time && status != kExitViolated && cluster_.seconds() < goal.seconds)
     unfinished_ = fmt::format("it ran for {:.1f} of {} seconds", cluster_.seconds(), goal.seconds);
   if (cluster_.has_plans()) unfinished_ = "a planned crash, kill or restart was still to come";
-  // Its trace has steps and outputs that wait for the disk.
+  // The steps that wait for the disk are not judged.
   for (const faults::PauseFault& pause : experiment_.faults.pauses)
     if (pause.by == faults::PauseCause::kFullDisk &&
         seconds_at(experiment_, pause.from_tick.count) < cluster_.seconds() &&
@@ -113,9 +113,7 @@ ExitStatus LifeCycle::status_so_far() {
         const auto begin = std::chrono::steady_clock::now();
         constexpr std::uint64_t kFixedCost = 1 << 16;  // in bytes, lest a tiny trace make each byte look dear
         const auto bytes = static_cast<double>(files.trace_bytes() + kFixedCost);
-        tcp::MergedTrace merged = merge_run(files.traces(), experiment_, 1, kills);
-        files.cut_at_first_end(experiment_, merged);
-        const world::Trace& trace = merged.trace;
+        const world::Trace trace = merge_run(files.traces(experiment_), experiment_, 1, kills).trace;
         VerbResult result = find_protocol(experiment_).replay(with_recorded_faults(experiment_, trace), trace);
         // That check compares the clients' times, and these traces may still be on their hosts' clocks.
         std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });

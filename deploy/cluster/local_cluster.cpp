@@ -124,7 +124,7 @@ void LocalCluster::retire(std::uint32_t id) {
   Process& process = processes_[id];
   if (!process.child) return;
   process.child->end();
-  record_crash(id, false);
+  record_crash(id);
   read_outputs(id);
   process.usage["cpu_seconds"] += process.child->cpu_seconds();
   for (const char* name : {"bytes_in", "bytes_out", "syncs", "sync_seconds", "signatures", "signatures_off_loop",
@@ -134,6 +134,12 @@ void LocalCluster::retire(std::uint32_t id) {
   if (process.status.is_object()) largest = std::max(largest, process.status.value("signature_batch_max", 0.0));
   if (process.status.is_object()) process.status = {{"operations", process.status.value("operations", 0)}};
   process.child.reset();
+}
+
+void LocalCluster::record_crash(std::uint32_t id) {
+  if (const auto time = std::exchange(processes_[id].crashed_at, std::nullopt))
+    tcp::record_crash(files().trace_path(id), ProcessId{id},
+                      static_cast<std::uint64_t>(time->time_since_epoch() / std::chrono::microseconds(1)));
 }
 
 void LocalCluster::pump(std::chrono::milliseconds limit, std::vector<pollfd> watched) {
@@ -313,7 +319,7 @@ void LocalCluster::watch_exits() {
     if (!status) continue;
     if (process.failing_since) injected_.push_back({"disk crash", id, *process.failing_since, Clock::now()});
     if (process.failing_since && !process.crashed_at) process.crashed_at.emplace();  // in the write of its last step
-    record_crash(id, true);
+    record_crash(id);
     if (process.expected_down) continue;
     failure_ = fmt::format("process {} ended by itself with status {}", id, *status);
     if (const std::string words = last_words(id); !words.empty()) failure_ += ": " + words;
@@ -372,7 +378,7 @@ bool LocalCluster::is_recovering() const {
 }
 
 tcp::MergedTrace LocalCluster::merged() const {
-  return merge_run(files().traces(), experiment_, seed_, final_kills_);
+  return merge_run(files().traces(experiment_), experiment_, seed_, final_kills_);
 }
 
 }  // namespace parley::cli

@@ -164,7 +164,7 @@ class LocalCluster : public RunningCluster {
   bool is_here(std::uint32_t id) const;
   void spawn(std::uint32_t id);
   void retire(std::uint32_t id);
-  void record_crash(std::uint32_t id, bool may_be_final);
+  void record_crash(std::uint32_t id);
   std::vector<std::string> disk_faults_of(std::uint32_t id) const;
   void read_outputs(std::uint32_t id);
   void on_output(std::uint32_t id, const std::string& text);

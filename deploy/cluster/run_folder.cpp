@@ -22,23 +22,21 @@ std::string read_complete_lines(const std::filesystem::path& path) {
   return lines;
 }
 
-void mark_as_ended(const std::filesystem::path& trace) {
-  std::error_code no_such_bit;  // on some file systems
-  std::filesystem::permissions(trace, std::filesystem::perms::sticky_bit, std::filesystem::perm_options::add,
-                               no_such_bit);
-}
-
 }  // namespace
 
 std::filesystem::path RunFolder::trace_path(std::uint32_t id) const {
   return path / fmt::format("node-{}.trace.jsonl", id);
 }
 
-std::vector<world::Trace> RunFolder::traces() const {
+std::vector<world::Trace> RunFolder::traces(const Experiment& experiment) const {
   std::vector<world::Trace> all;
   for (std::uint32_t id = 0; id < processes; ++id) {
     std::istringstream lines(read_complete_lines(trace_path(id)));
-    if (!lines.view().empty()) all.push_back(world::parse_trace(lines, trace_path(id).string()));
+    if (lines.view().empty()) continue;
+    const bool is_full = lines.view().size() >= experiment.deploy.trace_mib << 20;
+    if (is_full) tcp::mark_as_ended(trace_path(id));  // for `replay`: a copy from another host has lost its mark
+    all.push_back(world::parse_trace(lines, trace_path(id).string()));
+    all.back().ends_early = is_full || tcp::has_ended(trace_path(id));
   }
   return all;
 }
@@ -50,20 +48,9 @@ void RunFolder::record_faults(const world::Trace& merged) const {
     nlohmann::json header = nlohmann::json::parse(text.substr(0, end), nullptr, false);
     if (!header.is_object()) continue;
     header.update({{"experiment", merged.experiment}, {"faulty", merged.faulty}});
-    header["dates_crashes"] = merged.dates_crashes;
-    const bool has_ended = has_ended_early(trace_path(id));
+    const bool has_ended = tcp::has_ended(trace_path(id));
     write_atomically(trace_path(id), text.replace(0, end, faults::write_json(header)), false);
-    if (has_ended) mark_as_ended(trace_path(id));
-  }
-}
-
-void RunFolder::cut_at_first_end(const Experiment& experiment, tcp::MergedTrace& merged) const {
-  for (std::uint32_t id = 0; id < processes; ++id) {
-    std::error_code none;  // not begun
-    const std::uintmax_t size = std::filesystem::file_size(trace_path(id), none);
-    if (none || (size < experiment.deploy.trace_mib << 20 && !has_ended_early(trace_path(id)))) continue;
-    mark_as_ended(trace_path(id));
-    merged.unsent += cut_after_last_step(id, merged.trace);
+    if (has_ended) tcp::mark_as_ended(trace_path(id));
   }
 }
 

@@ -17,13 +17,10 @@ struct RunFolder {
 
   std::filesystem::path trace_path(std::uint32_t id) const;
   // Their complete lines, for the processes that have written any.
-  std::vector<world::Trace> traces() const;
+  std::vector<world::Trace> traces(const Experiment& experiment) const;
   // A killed node cannot note its own end, so its plan goes from `merged` into the header of each trace.
   void record_faults(const world::Trace& merged) const;
   std::uint64_t trace_bytes() const;
-  // Cuts `merged` where the first trace has reached its limit or a full disk. Marks such traces for `replay`, because
-  // a copy from another host has lost its mark.
-  void cut_at_first_end(const Experiment& experiment, tcp::MergedTrace& merged) const;
 };
 
 // As far as they fit together: nodes that still run, or whose traces are full, may lack what others have.

@@ -294,7 +294,7 @@ tcp::MergedTrace RemoteCluster::merged(double& begin) const {
   shifts.reserve(fleet_.size());
   for (std::size_t host = 0; host < fleet_.size(); ++host)
     shifts.push_back(kLead - fleet_[host].clock.latest().ahead - to_micros(tick_zero_));
-  std::vector<world::Trace> traces = files().traces();
+  std::vector<world::Trace> traces = files().traces(job_.experiment());
   std::uint64_t first = ~std::uint64_t{0};
   for (world::Trace& trace : traces) {
     for (world::TraceStep& step : trace.steps) {

@@ -73,14 +73,6 @@ void name_limits_of_crashes(const Experiment& experiment, const world::Trace& tr
   scope.limit("churn", experiment.churn.has_value(),
               find_protocol(experiment).has_durable ? "a process counts as correct only until it first leaves"
                                                     : "what a process has output counts only until it first leaves");
-  const bool has_disk_faults =
-      std::ranges::any_of(experiment.faults.pauses,
-                          [](const auto& one) { return one.by == faults::PauseCause::kFullDisk; }) ||
-      std::ranges::any_of(experiment.faults.crashes, [](const auto& one) {
-        return one.by == faults::CrashCause::kSyncError && one.restart_at_tick;
-      });
-  scope.limit("held_outputs", has_disk_faults && find_protocol(experiment).has_durable,
-              "an output counts from its step, even if a full disk delays it or a sync error loses it");
   scope.limit("last_step", crashes > 0 && !trace.dates_crashes,
               "a process that crashes is judged only up to its last step");
   if (!scope.limits.empty()) add_scope(scope, result);

@@ -40,7 +40,9 @@ world::Trace read_part(const std::filesystem::path& file) {
   const std::size_t last = text.rfind('\n') + 1;
   if (!nlohmann::json::accept(text.substr(last))) text.resize(last);
   std::istringstream lines(std::move(text));
-  return world::parse_trace(lines, file.string());
+  world::Trace trace = world::parse_trace(lines, file.string());
+  trace.ends_early = tcp::has_ended(file);
+  return trace;
 }
 
 // A node has one trace. Two would be two runs, or one that is judged as if all had happened twice.
@@ -86,9 +88,6 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
                                  "these that none of them sends",
                                  tcp::merge_traces(traces).unsent));
   tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
-  for (std::size_t at = 0; at < files.size(); ++at)
-    if (!traces[at].steps.empty() && has_ended_early(files[at]))
-      merged.unsent += cut_after_last_step(traces[at].steps.front().process, merged.trace);
   merged.trace.violation = std::move(first.violation);
   merged.trace.failure = std::move(first.failure);
   count_forgetful(find_protocol(experiment_of(merged.trace, files.front())), merged.trace);
@@ -110,19 +109,6 @@ void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {
                              fmt::format("the trace of a node ends early (its disk was full, or see --trace-mib): {} "
                                          "steps were checked, {} could not be",
                                          found.trace.steps.size(), found.left_out)});
-}
-
-bool has_ended_early(const std::filesystem::path& file) {
-  using std::filesystem::perms;
-  std::error_code error;
-  const perms mode = std::filesystem::status(file, error).permissions();
-  return !error && (mode & perms::sticky_bit) != perms::none;
-}
-
-std::uint64_t cut_after_last_step(std::uint32_t process, world::Trace& trace) {
-  std::uint64_t left_out = 1;
-  for (; !trace.steps.empty() && trace.steps.back().process != process; ++left_out) trace.steps.pop_back();
-  return left_out;
 }
 
 void count_forgetful(const ProtocolEntry& entry, world::Trace& trace) {

@@ -30,13 +30,6 @@ Experiment experiment_of(const world::Trace& trace, const std::filesystem::path&
 // That not all of the run was judged, as a verdict of its own.
 void tell_what_is_left_out(const FoundTrace& found, VerbResult& result);
 
-// Whether a node went on after the end of this trace (net/tcp/trace_file.hpp).
-bool has_ended_early(const std::filesystem::path& file);
-
-// Cuts a merged trace after the last step of such a node, since its later state is unknown. Returns how many steps
-// that leaves out, with one for those of the node itself.
-std::uint64_t cut_after_last_step(std::uint32_t process, world::Trace& trace);
-
 // Of real nodes: who restarted though its protocol keeps nothing has forgotten its promises, and becomes faulty, as
 // those whose restart the fault plan has.
 void count_forgetful(const ProtocolEntry& entry, world::Trace& trace);

@@ -104,6 +104,7 @@ void NodeCore::open_trace(std::string_view protocol, std::uint64_t durable_line)
   header.seed = options_.seed;
   header.experiment = options_.experiment;
   header.faulty = options_.faulty;
+  header.dates_crashes = options_.dates_crashes;
   trace_ =
       std::make_unique<TraceFile>(TraceFile::recover(options_.trace_file, header, durable_line, options_.trace_bytes));
   next_payload_ = trace_->payloads();
@@ -314,6 +315,7 @@ void NodeCore::on_durable(WalStatus status, std::uint64_t sequence) {
 
 void NodeCore::release_held() {
   while (!held_.empty() && held_.front().log_sequence <= durable_sequence_) {
+    if (trace_ && !held_.front().is_release_traced) trace_release();
     const HeldStep step = std::move(held_.front());
     held_.pop_front();
     held_bytes_ -= step.bytes;
@@ -329,6 +331,17 @@ void NodeCore::release_held() {
   }
   take_waiting_soon();
   if (stopping_ && held_.empty()) finish_stop();
+}
+
+// One line for all that is durable, before any of it leaves.
+void NodeCore::trace_release() {
+  std::uint64_t steps = 0;
+  for (auto step = held_.begin(); step != held_.end() && step->log_sequence <= durable_sequence_; ++step) {
+    step->is_release_traced = true;
+    const bool has_outputs = step->order.size() > step->frames.size();
+    steps += step->log_sequence != 0 || has_outputs ? 1U : 0U;
+  }
+  if (steps > 0) trace_->append_release(self_, tick_now(), steps);
 }
 
 void NodeCore::stop(std::chrono::milliseconds limit, std::function<void()> done) {

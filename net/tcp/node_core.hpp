@@ -53,6 +53,7 @@ struct NodeOptions {
   Address listen;             // where to listen if not at the address that the cluster file gives (0.0.0.0, say)
   nlohmann::json experiment;  // for the trace's header
   std::vector<std::uint32_t> faulty;  // the same
+  bool dates_crashes = false;         // the same
   std::uint64_t seed = 0;             // of the process's choices and timer draws; 0: from the system
   std::uint64_t snapshot_bytes = std::uint64_t{16} << 20;  // log grown by this much (and the last snapshot): a new one
   std::size_t max_held = std::size_t{64} << 20;
@@ -108,6 +109,7 @@ class NodeCore : private TransportHandler {
     std::vector<Frame> frames;
     std::vector<bool> order;  // true: the next frame, false: the next output
     std::size_t bytes = 0;
+    bool is_release_traced = false;
   };
 
   NodeCore(const EventLoop& io, const Cluster& cluster, const Identity& identity, PeerIndex own,
@@ -154,6 +156,7 @@ class NodeCore : private TransportHandler {
   // Null when nothing holds back what a step with this entry in the log (0: none) releases. Else what is to be
   // released goes there, and then to keep().
   HeldStep* hold(std::uint64_t log_sequence);
+  bool holds_steps() const { return !held_.empty(); }
   void keep(const HeldStep& held);
   void send(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload, const LargeMaps& maps = {});
   // At once, and under that number in place of the next.
@@ -220,6 +223,7 @@ class NodeCore : private TransportHandler {
   void hand_over(ProcessId to, ByteView frame);
   void on_durable(WalStatus status, std::uint64_t sequence);
   void release_held();
+  void trace_release();
   void finish_stop();
 
   EventLoop io_;

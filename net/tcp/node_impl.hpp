@@ -256,6 +256,9 @@ std::uint64_t Node<P>::trace_step(world::Event<P>& event, const Effects<P>& effe
   if (trace.ended()) return trace.lines();
   event.choices = choices_.taken();
   event.choices.resize(choices_.used());  // the step may not have asked for all that were supplied
+  const auto is_output = [](const Effect<P>& effect) { return std::holds_alternative<Emit<P>>(effect); };
+  const bool is_held =
+      (persists && core_.has_log()) || (core_.holds_steps() && std::ranges::any_of(effects, is_output));
   if (core_.options().trace_detail == world::TraceDetail::kTerse) {
     const Clock::time_point begin = Clock::now();
     const bool with_digest = trace.lines() % kStepsADigest == 0 && begin >= next_digest_ &&
@@ -263,10 +266,10 @@ std::uint64_t Node<P>::trace_step(world::Event<P>& event, const Effects<P>& effe
     world::TraceStep step = world::describe_tersely(NodeCore::tick_now(), event, local_, effects, with_digest);
     if (event.kind == world::EventKind::kInject) step.message = world::to_hex(encode(symbolic(*event.message)));
     if (with_digest) next_digest_ = Clock::now() + kLeastPause * (Clock::now() - begin);
-    return trace.append(step, persists);
+    return trace.append(step, persists, is_held);
   }
   const auto first = static_cast<std::uint32_t>(core_.next_payload());
-  return trace.append(world::describe_step(NodeCore::tick_now(), event, local_, effects, first), persists);
+  return trace.append(world::describe_step(NodeCore::tick_now(), event, local_, effects, first), persists, is_held);
 }
 
 template <Process P>

@@ -27,6 +27,11 @@ mode_t mode_of(const File& file) {
   return ::fstat(file.descriptor(), &status) == 0 ? status.st_mode & 07777 : 0;
 }
 
+// Some file systems have no such bit.
+void set_ended(const File& file) {
+  if (const mode_t mode = mode_of(file); mode != 0) static_cast<void>(::fchmod(file.descriptor(), mode | kEnded));
+}
+
 // The whole lines of a file whose last line may be torn.
 std::string whole_lines(const std::string& path, const File& file) {
   Bytes bytes(file.size().value_or(0));
@@ -76,7 +81,7 @@ void cut_before(const std::string& path, const InputError& damage) {
   const std::string text = whole_lines(path, file);
   std::size_t size = 0;
   for (; line > 1; --line) size = text.find('\n', size) + 1;
-  static_cast<void>(::fchmod(file.descriptor(), mode_of(file) | kEnded));
+  set_ended(file);
   if (!file.truncate(size)) throw EnvironmentError(path + ": cannot cut off the damage; move the trace away");
 }
 
@@ -94,9 +99,9 @@ class Merger {
       enqueue(trace);
     }
     merged.trace.steps.reserve(total);
-    while (merged.trace.steps.size() < total) {
-      if (ready_.empty() && unsent_ == Unsent::kEnd) {
-        merged.unsent = total - merged.trace.steps.size();
+    while (merged.trace.steps.size() < total || has_ended_) {
+      if (has_ended_ || (ready_.empty() && unsent_ == Unsent::kEnd)) {
+        merged.unsent += total - merged.trace.steps.size() + (has_ended_ ? 1 : 0);
         break;
       }
       if (ready_.empty()) {
@@ -112,7 +117,10 @@ class Merger {
   const world::TraceStep& head(std::size_t trace) const { return traces_[trace].steps[next_[trace]]; }
 
   void enqueue(std::size_t trace) {
-    if (next_[trace] == traces_[trace].steps.size()) return;
+    if (next_[trace] == traces_[trace].steps.size()) {
+      has_ended_ = has_ended_ || traces_[trace].ends_early;
+      return;
+    }
     const world::TraceStep& step = head(trace);
     const bool possible = step.kind != world::EventKind::kDeliver || sent_[step.from] > step.sequence;
     (possible ? ready_ : blocked_).emplace(step.tick, trace);
@@ -143,6 +151,7 @@ class Merger {
   const std::vector<world::Trace>& traces_;
   Unsent unsent_;
   std::vector<std::size_t> next_;
+  bool has_ended_ = false;                       // a trace that ends early is used up
   std::map<std::uint32_t, std::uint64_t> sent_;  // payloads sent so far, by process; a file may name any process
   // Traces by the tick of their next step. A blocked one delivers a message that has not been sent yet.
   std::set<std::pair<std::uint64_t, std::size_t>> ready_;
@@ -188,26 +197,37 @@ void TraceFile::continue_from(const std::string& text, std::uint64_t durable_lin
   std::string line;
   std::getline(lines, line);
   size_ = line.size() + 1;
-  std::optional<world::TraceStep> crash;  // a recorded one moves to the first step that is cut off
+  bool is_cut = false;
+  std::uint64_t held = 0;
+  std::vector<nlohmann::json> kept;  // from behind the cut: releases of earlier steps, and the crash
   while (std::getline(lines, line)) {
     if (line.empty()) {  // parse_trace passes over these too
-      ++size_;
+      size_ += is_cut ? 0 : 1;
       continue;
     }
-    const nlohmann::json step = nlohmann::json::parse(line);
-    const auto persists = step.find(kPersists);
-    if (lines_ >= durable_line && persists != step.end() && *persists == true) {
-      crash = crash_after(step, ProcessId{step.at("process").get<std::uint32_t>()}, 0);
-      break;
+    nlohmann::json step = nlohmann::json::parse(line);
+    const bool is_release = step.at("kind") == world::kRelease;
+    if (is_release) {  // it names steps that are cut off if the log is older than the trace
+      step["steps"] = std::min(held, step.at("steps").get<std::uint64_t>());
+      held -= step["steps"].get<std::uint64_t>();
     }
-    ++lines_;
+    const auto persists = step.find(kPersists);
+    is_cut = is_cut || (lines_ >= durable_line && persists != step.end() && *persists == true);
+    if (is_cut) {
+      if (is_release || is_crash(step)) kept.push_back(step);
+      continue;
+    }
     size_ += line.size() + 1;
+    if (is_release) continue;
+    ++lines_;
+    if (step.at("kind") == world::name_of(world::EventKind::kRestart)) held = 0;
+    if (step.value(world::kHeld, false)) ++held;
     if (const auto sends = step.find("sends"); sends != step.end()) payloads_ += sends->size();
     payloads_ += step.value("sent", std::uint64_t{0});
   }
-  const bool had_crash = is_crash(last_line(file_).first);
   if (!file_.truncate(size_)) throw EnvironmentError(path_ + ": cannot cut off steps that did not happen");
-  if (crash && had_crash && lines_ > 0 && !ended_ && !is_crash(last_line(file_).first)) (void)append(*crash, false);
+  for (const nlohmann::json& later : kept)
+    if (lines_ > 0 && !ended_ && !is_crash(last_line(file_).first) && append_line(later) && is_crash(later)) ++lines_;
 }
 
 void TraceFile::append_crash(world::TraceStep crash) {
@@ -217,16 +237,22 @@ void TraceFile::append_crash(world::TraceStep crash) {
   (void)append(crash, false);
 }
 
-std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists) {
+std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists, bool is_held) {
   nlohmann::json line = world::step_to_json(step);
   if (persists) line[kPersists] = true;
-  if (!write(faults::write_json(line) + '\n')) {
-    failed_ = true;
-    end();
-    return lines_;
-  }
-  if (size_ >= most_bytes_) end();
-  return ++lines_;
+  if (is_held) line[world::kHeld] = true;
+  return append_line(line) ? ++lines_ : lines_;
+}
+
+void TraceFile::append_release(ProcessId process, std::uint64_t tick, std::uint64_t steps) {
+  if (!ended_) append_line({{"kind", world::kRelease}, {"process", process.value}, {"tick", tick}, {"steps", steps}});
+}
+
+bool TraceFile::append_line(const nlohmann::json& line) {
+  const bool is_written = write(faults::write_json(line) + '\n');
+  failed_ = failed_ || !is_written;
+  if (!is_written || size_ >= most_bytes_) end();
+  return is_written;
 }
 
 // Half a line stays in no file.
@@ -241,7 +267,7 @@ bool TraceFile::write(const std::string& line) {
 
 void TraceFile::end() {
   ended_ = true;
-  if (const mode_t mode = mode_of(file_); mode != 0) static_cast<void>(::fchmod(file_.descriptor(), mode | kEnded));
+  set_ended(file_);
 }
 
 void record_crash(const std::string& path, ProcessId process, std::uint64_t tick) {
@@ -254,23 +280,12 @@ void record_crash(const std::string& path, ProcessId process, std::uint64_t tick
   static_cast<void>(file.write_at(end, as_bytes(faults::write_json(world::step_to_json(*crash)) + '\n')));
 }
 
-std::optional<std::uint64_t> cut_off_lost_steps(const std::string& path, std::uint64_t tick) {
-  const File file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
-  if (!file.is_open()) return std::nullopt;
-  const std::string text = whole_lines(path, file);
-  std::optional<std::uint64_t> first;
-  std::size_t size = text.size();
-  for (std::size_t end = text.size(); end > 1;) {  // backwards, since the trace may be long
-    const std::size_t begin = text.rfind('\n', end - 2) + 1;
-    const nlohmann::json step = nlohmann::json::parse(text.substr(begin, end - begin), nullptr, false);
-    if (!step.contains("tick") || !step["tick"].is_number_unsigned() || step["tick"] < tick) break;
-    if (step.contains(kPersists)) {
-      first = step["tick"].get<std::uint64_t>();
-      size = begin;
-    }
-    end = begin;
-  }
-  return file.truncate(size) ? first : std::nullopt;
+bool has_ended(const std::string& path) {
+  return (mode_of(File(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC))) & kEnded) != 0;
+}
+
+void mark_as_ended(const std::string& path) {
+  set_ended(File(::open(path.c_str(), O_RDONLY | O_CLOEXEC)));
 }
 
 MergedTrace merge_traces(const std::vector<world::Trace>& traces, Unsent unsent) {
@@ -286,7 +301,7 @@ MergedTrace merge_traces(const std::vector<world::Trace>& traces, Unsent unsent)
   merged.trace.seed = header.seed;
   merged.trace.experiment = header.experiment;
   merged.trace.faulty = header.faulty;
-  merged.trace.dates_crashes = header.dates_crashes;
+  merged.trace.dates_crashes = std::ranges::any_of(traces, &world::Trace::dates_crashes);
   return merged;
 }
 

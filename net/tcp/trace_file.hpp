@@ -3,7 +3,8 @@
 // A step's line is written before anything of the step leaves the process, and before its records reach the log. So
 // after a crash the file may hold steps that never happened (their records did not become durable, so nothing of them
 // or of later steps left); the log knows the line of the last durable step, and the surplus is cut off. Lines of steps
-// that persist carry "persists": true for this purpose.
+// that persist carry "persists": true for this purpose. Steps that wait for the disk get one more line when they are
+// released (net/world/held_steps.hpp).
 //
 // A trace ends at `most_bytes`, or where the disk has no room, and the node goes on. It ends for good, since nothing
 // behind a gap can be judged: what is in it is the beginning of the run. The file's sticky bit, which takes no room on
@@ -41,7 +42,10 @@ class TraceFile {
 
   // Returns the step's line number, from 1; that of the last one where the disk has no room for this one. The line is
   // out of this process when the call returns. REQUIRES: !ended().
-  std::uint64_t append(const world::TraceStep& step, bool persists);
+  std::uint64_t append(const world::TraceStep& step, bool persists, bool is_held = false);
+
+  // The oldest `steps` that are held are released now.
+  void append_release(ProcessId process, std::uint64_t tick, std::uint64_t steps);
 
   // For a node that starts again. Unless its launcher has recorded the crash, it gets the time of the last step.
   void append_crash(world::TraceStep crash);
@@ -51,6 +55,7 @@ class TraceFile {
 
  private:
   void continue_from(const std::string& text, std::uint64_t durable_line);
+  bool append_line(const nlohmann::json& line);
   [[nodiscard]] bool write(const std::string& line);
   void end();
 
@@ -68,9 +73,9 @@ class TraceFile {
 // and is raised to that of the last step. A trace that has ended, has no step or ends in a crash stays as it is.
 void record_crash(const std::string& path, ProcessId process, std::uint64_t tick);
 
-// For a node that never restarts, and whose disk has failed since `tick`: cuts off the steps from the first one that
-// persists after that, as a restart would. Returns the tick of that step, if there is one.
-std::optional<std::uint64_t> cut_off_lost_steps(const std::string& path, std::uint64_t tick);
+// Whether the node went on after the end of this trace. A copy of the file may need the mark anew.
+bool has_ended(const std::string& path);
+void mark_as_ended(const std::string& path);
 
 // What becomes of deliveries whose send is in none of the traces. They are kept, at the time of their tick; or the
 // merged trace ends before the first one that nothing else can precede: for traces that are cut off somewhere, being
@@ -79,7 +84,8 @@ enum class Unsent : std::uint8_t { kKeep, kEnd };
 
 // The traces of all nodes of one run as one, in an order in which every message is sent before it is delivered; among
 // possible next steps the one with the earliest tick. Ticks are shifted to start at 0. `unsent` counts deliveries whose
-// send is in none of the traces; with kEnd, all steps that are left out.
+// send is in none of the traces; with kEnd, all steps that are left out. A trace that ends early ends the merged one,
+// since its node's later state is unknown; what that node did afterwards counts as one step left out.
 struct MergedTrace {
   world::Trace trace;
   std::uint64_t unsent = 0;

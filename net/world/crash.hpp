@@ -29,6 +29,8 @@ struct Cut {
 
   std::uint32_t point = 0;  // counted from 1; 0: the step is whole
   bool counts_writes = false;
+  // Of a real node: its outputs still waited for the disk when it crashed, which may be some steps later.
+  bool loses_outputs = false;
   ProcessSet reached;
 };
 

@@ -76,9 +76,10 @@ class Stepper {
 
   // Applies to every step until the next call. If was_cut() after a step, the caller crashes the process.
   void cut_at(const Cut& cut) {
-    if (may_cut_ || cut != 0) cut_ = cut;
+    const bool cuts = cut != 0 || cut.loses_outputs;
+    if (may_cut_ || cuts) cut_ = cut;
     choose_cut_ = nullptr;
-    may_cut_ = cut != 0;
+    may_cut_ = cuts;
     was_cut_ = false;
   }
   // The same with a cut that is chosen once the step's effects are known.
@@ -168,6 +169,8 @@ class Stepper {
     const CrashPoint* point = find_point(points, cut_);
     was_cut_ = point != nullptr;
     if (was_cut_) interrupt<Q>(effects, *point, cut_.reached);
+    if (cut_.loses_outputs)
+      std::erase_if(effects, [](const Effect<Q>& effect) { return std::holds_alternative<Emit<Q>>(effect); });
   }
 
   const typename P::Config* config_;

@@ -7,6 +7,7 @@
 #include <system_error>
 #include <utility>
 
+#include "net/world/held_steps.hpp"
 #include "support/document_file.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
@@ -54,6 +55,11 @@ class LineReader {
     if (value == nullptr) return {};
     if (!value->is_string()) fail(member, "expected a string");
     return value->get<std::string>();
+  }
+  bool flag(std::string_view member) const {
+    const json* value = find(member, false);
+    if (value != nullptr && !value->is_boolean()) fail(member, "expected true or false");
+    return value != nullptr && value->get<bool>();
   }
   std::vector<std::string> texts(std::string_view member) const {
     std::vector<std::string> texts;
@@ -151,12 +157,13 @@ TraceStep read_step(const LineReader& reader) {
   step.sent = reader.process("sent", false);
   step.cut = reader.process("cut", false);
   if (const std::uint32_t point = reader.process("crash_at", false)) step.cut = {point, reader.processes("reaches")};
+  step.cut.loses_outputs = reader.flag("loses_outputs");
   step.digest = reader.number("digest", false, ~std::uint64_t{0});
   return step;
 }
 
 Trace read_header(const LineReader& reader) {
-  if (reader.number("parley_trace", true, 2) == 0) reader.fail("parley_trace", "expected trace version 1 or 2");
+  if (reader.number("parley_trace", true, 3) == 0) reader.fail("parley_trace", "expected trace version 1, 2 or 3");
   Trace trace;
   trace.protocol = reader.text("protocol", true);
   trace.engine = reader.text("engine", true);
@@ -165,12 +172,8 @@ Trace read_header(const LineReader& reader) {
   trace.violation = reader.text("violation", false);
   trace.faulty = reader.numbers<std::uint32_t>("faulty");
   trace.stopped = reader.processes("stopped");
-  for (const auto& [name, flag] :
-       {std::pair{"has_timers", &trace.has_timers}, {"dates_crashes", &trace.dates_crashes}}) {
-    const json* given = reader.find(name, false);
-    if (given != nullptr && !given->is_boolean()) reader.fail(name, "expected true or false");
-    *flag = given != nullptr && given->get<bool>();
-  }
+  trace.has_timers = reader.flag("has_timers");
+  trace.dates_crashes = reader.flag("dates_crashes");
   if (reader.find("loop_from", false) != nullptr) trace.loop_from = reader.number("loop_from", true, ~std::uint64_t{0});
   if (reader.find("owed_from", false) != nullptr) trace.owed_from = reader.number("owed_from", true, ~std::uint64_t{0});
   if (reader.find("repeats_from", false) != nullptr)
@@ -273,6 +276,8 @@ json header_to_json(const Trace& trace) {
   // A reader of version 1 would ignore these members, and replay another run.
   const auto has_crash_at = [](const TraceStep& step) { return step.cut != 0 && !step.cut.counts_writes; };
   if (!trace.stopped.empty() || std::ranges::any_of(trace.steps, has_crash_at)) header["parley_trace"] = 2;
+  if (std::ranges::any_of(trace.steps, [](const TraceStep& step) { return step.cut.loses_outputs; }))
+    header["parley_trace"] = 3;
   if (!trace.experiment.is_null()) header["experiment"] = trace.experiment;
   if (!trace.violation.empty()) header["violation"] = trace.violation;
   if (!trace.faulty.empty()) header["faulty"] = trace.faulty;
@@ -307,6 +312,7 @@ json step_to_json(const TraceStep& step) {
   if (step.sent != 0) line["sent"] = step.sent;
   if (step.cut != 0) line[step.cut.counts_writes ? "cut" : "crash_at"] = step.cut.point;
   step.cut.reached.for_each([&](ProcessId id) { line["reaches"].push_back(id.value); });
+  if (step.cut.loses_outputs) line["loses_outputs"] = true;
   if (step.digest != 0) line["digest"] = step.digest;
   return line;
 }
@@ -336,14 +342,21 @@ Trace parse_trace(std::istream& in, const std::string& file) {
   if (!std::getline(in, text)) throw InputError(file, "line 1", "expected the header of a trace, found nothing");
   const json header = parse_line(text, file, line);
   Trace trace = read_header(LineReader(header, file, line));
+  HeldSteps steps;
   while (std::getline(in, text)) {
     ++line;
     if (text.empty()) continue;
     if (text.size() > kLongestLine)
       throw InputError(file, "line " + std::to_string(line), "expected a line of at most 64 MiB");
     const json object = parse_line(text, file, line);
-    trace.steps.push_back(read_step(LineReader(object, file, line)));
+    const LineReader reader(object, file, line);
+    if (reader.text("kind", false) != kRelease) {
+      steps.add(read_step(reader), reader.flag(kHeld));
+    } else if (!steps.release(reader.process("steps", true), reader.number("tick", true, ~std::uint64_t{0}))) {
+      reader.fail("steps", "expected at most as many as are held");
+    }
   }
+  trace.steps = std::move(steps).finish();
   return trace;
 }
 

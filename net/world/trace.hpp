@@ -90,7 +90,13 @@ struct Trace {
   std::optional<std::uint64_t> owed_from = {};
   // Of real nodes: a launcher has recorded each crash at its time. Otherwise one may lie anywhere after a last step.
   bool dates_crashes = false;
+  bool ends_early = false;  // of one node, which went on after the last step; not in the file's text
 };
+
+// In a node's own file, a step that waits for the disk with records or outputs has this member. A line of this kind
+// says when the oldest such `steps` were released. It is read into their ticks (held_steps.hpp).
+inline constexpr std::string_view kHeld = "held";
+inline constexpr std::string_view kRelease = "release";
 
 // Makes the trace a counterexample to `property`. Any schedule can refute safety, but a run refutes liveness only if it
 // is fair to the timers. Its file therefore holds them, so that replay can tell when the code sets other ones.

@@ -16,7 +16,8 @@ using namespace parley;
 
 constexpr std::string_view kTrace = R"({"parley_trace": 1, "protocol": "bracha", "engine": "node", "faulty": [3]}
 {"kind": "start", "process": 0, "tick": 1, "state": "00", "sends": [{"sequence": 0}, {"sequence": 1, "to": [1]}]}
-{"kind": "timer", "process": 0, "tick": 2, "timer": "00", "state": "00", "persists": true}
+{"kind": "timer", "process": 0, "tick": 2, "timer": "00", "state": "00", "persists": true, "held": true}
+{"kind": "release", "process": 0, "tick": 3, "steps": 1}
 {"kind": "deliver", "process": 0, "from": 2, "sequence": 0, "tick": 3, "state": "00", "outputs": ["x"]}
 )";
 

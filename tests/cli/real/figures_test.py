@@ -107,6 +107,27 @@ class Verdicts(RealCase):
             self.result(0, f"up --time-limit 1 --source {HERE}/take_over.py", plan)
             self.assertEqual(self.verdicts["one_has_a_term"], "holds")
 
+    def test_an_output_counts_from_when_it_leaves_the_node(self):
+        plan = {"protocol": "take_turns", "n": 3, "t": 1, "deploy": {"tick_ms": 10}}
+        full = {"process": 1, "from_tick": 15, "by": "full_disk"}
+        failed = {"process": 1, "at_tick": 15, "restart_at_tick": 45, "by": "sync_error"}
+        source = f"--source {HERE}/take_turns.py"
+        for status, faults in (
+            (0, {"pauses": [full | {"until_tick": 35}]}),
+            (1, {"pauses": [full | {"until_tick": 110}]}),
+            (1, {"crashes": [failed]}),  # it restarts without the lock, but has never said so
+        ):
+            with self.subTest(faults=faults):
+                self.result(status, f"up --time-limit 1.5 {source}", plan | {"faults": faults})
+                for traces in ("out/up.trace.jsonl", "out/up/node-*.trace.jsonl"):
+                    self.result(status, f"replay {traces} {source} --out replayed")
+
+    def test_a_crash_that_never_comes_raises_no_alarm(self):
+        plan = {"protocol": "take_turns", "n": 3, "t": 1, "deploy": {"tick_ms": 10}}
+        plan["faults"] = {"crashes": [{"process": 1, "at_tick": 50, "by": "sync_error"}]}
+        self.result(0, f"up --time-limit 1.2 --source {HERE}/take_turns.py", plan)
+        self.assertIn("did not happen", self.said)
+
     def test_a_run_that_ends_with_a_full_disk_is_undecided(self):
         plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 10**6}, "deploy": {"tick_ms": 10}}
         plan["faults"] = {"pauses": [{"process": 0, "from_tick": 0, "until_tick": 10**6, "by": "full_disk"}]}

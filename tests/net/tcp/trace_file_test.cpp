@@ -61,7 +61,7 @@ TEST(TraceFile, HasACrashOnceAndAtTheTimeThatTheLauncherGave) {
     std::uint64_t durable_line;
     std::uint64_t crash_tick;
   };
-  for (const auto [killed_at, durable_line, crash_tick] : {Case{50, 2, 50}, Case{50, 0, 9}, Case{0, 0, 7}}) {
+  for (const auto [killed_at, durable_line, crash_tick] : {Case{50, 2, 50}, Case{60, 0, 60}, Case{0, 0, 7}}) {
     const std::string path = folder.file("node-" + std::to_string(crash_tick));
     const std::size_t lines = durable_line > 0 ? 3 : 2;
     {
@@ -85,6 +85,57 @@ TEST(TraceFile, HasACrashOnceAndAtTheTimeThatTheLauncherGave) {
     EXPECT_EQ(whole.steps.back().kind, world::EventKind::kCrash);
     EXPECT_EQ(whole.steps.back().tick, crash_tick);
   }
+}
+
+using Ticks = std::vector<std::uint64_t>;
+
+// Of all steps, or of those that lose their outputs.
+Ticks ticks_in(const std::string& path, bool only_lost = false) {
+  Ticks ticks;
+  for (const world::TraceStep& step : world::read_trace(path).steps)
+    if (!only_lost || step.cut.loses_outputs) ticks.push_back(step.tick);
+  return ticks;
+}
+
+// The steps at 2, 4 and 5 wait for the disk. Only the first of them is released, at 10, and the node is killed at 20.
+void write_held_steps(const std::string& path) {
+  TraceFile file(path, header(), 0);
+  for (const std::uint64_t tick : Ticks{1, 2, 3, 4, 5}) file.append(timer(tick), tick % 2 == 0, tick == 2 || tick > 3);
+  file.append_release(ProcessId{0}, 10, 1);
+  EXPECT_EQ(ticks_in(path), (Ticks{1, 10, 10}));
+  record_crash(path, ProcessId{0}, 20);
+}
+
+void restart(const std::string& path, std::uint64_t durable_line) {
+  world::TraceStep step;
+  step.kind = world::EventKind::kRestart;
+  step.tick = 30;
+  TraceFile(path, header(), durable_line).append(step, false);
+}
+
+TEST(TraceFile, AStepThatIsNeverReleasedHasNotHappened) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  write_held_steps(path);
+  EXPECT_EQ(ticks_in(path), (Ticks{1, 10, 10, 20}));
+  restart(path, 2);
+  EXPECT_EQ(ticks_in(path), (Ticks{1, 10, 10, 20, 30})) << "the release stood behind the steps that were cut off";
+  EXPECT_EQ(ticks_in(path, true), Ticks{});
+  restart(path, 0);
+  EXPECT_EQ(ticks_in(path), (Ticks{1, 20, 30})) << "with a log that is older than the trace";
+}
+
+TEST(TraceFile, ADurableStepThatIsNeverReleasedLosesItsOutputs) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  write_held_steps(path);
+  restart(path, 4);
+  EXPECT_EQ(ticks_in(path, true), (Ticks{4, 5}));
+  const std::string merged = folder.file("merged.trace.jsonl");
+  world::write_trace(world::read_trace(path), merged);
+  EXPECT_EQ(ticks_in(merged, true), (Ticks{4, 5}));
+  append_text(path, R"({"kind": "release", "process": 0, "tick": 40, "steps": 1})");
+  EXPECT_THROW(world::read_trace(path), InputError);
 }
 
 TEST(TraceFile, PassesOverEmptyLinesAndOddMarks) {
@@ -191,6 +242,18 @@ TEST(MergeTraces, EndWhereASenderHasNoMoreToSay) {
   const MergedTrace merged = merge_traces({b, a}, Unsent::kEnd);
   EXPECT_EQ(merged.trace.steps.size(), 3U);
   EXPECT_EQ(merged.unsent, 2U);
+}
+
+TEST(MergeTraces, EndWithATraceThatEndsEarly) {
+  world::Trace full = header();
+  full.steps = {timer(1), timer(3)};
+  full.ends_early = true;
+  world::Trace other = header();
+  other.steps = {timer(2), timer(4), timer(5)};
+  const MergedTrace merged = merge_traces({full, other}, Unsent::kEnd);
+  EXPECT_EQ(merged.trace.steps.size(), 3U);
+  EXPECT_EQ(merged.unsent, 3U);
+  EXPECT_EQ(merge_traces({full}, Unsent::kEnd).unsent, 1U);
 }
 
 TEST(MergeTraces, NeedsNoMemoryForTheProcessesThatAFileNames) {
