@@ -157,6 +157,14 @@ class Commitments(PaymentCase):
         self.write("slow.json", ROUTED | slow | {"n": 3, "parameters": parameters})
         self.assertEqual(dict(self.parley(0, "simulate slow.json --runs 50"))["no_forced_close"], "holds")
 
+    def test_after_the_last_call_the_chain_reports_only_closes_with_open_htlcs(self):
+        silent = {"byzantine": [{"process": 2, "strategies": [{"type": "mute", "messages": ["Update"]}]}]}
+        for top, closes in (({}, False), ({"t": 1, "faults": silent}, True)):
+            self.payouts(ROUTED | top, **ONE_PAYMENT)
+            before, last_call, after = str(self.trace()).partition("is_last_call: true")
+            self.assertTrue(last_call)
+            self.assertEqual(("ClosedOnChain" in before, "ClosedOnChain" in after), (False, closes))
+
     def test_the_excessive_failback_can_be_planted(self):
         """bench/mutants/thefts.py compiles and attacks that copy."""
         with tempfile.TemporaryDirectory() as folder:

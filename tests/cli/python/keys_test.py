@@ -136,7 +136,10 @@ class OwnSignatures(Case):
         ]:
             self.assertEqual(self.parley(1, line)["agreement"], "violated")
         self.edit("own_signatures.py", "def seal_altered", "def _unused")
-        self.parley(0, f"attack {flawed} --budget {small_or_whole(10, 500)}", DISARMED)
+        self.parley(0, f"attack {flawed} --budget 10", DISARMED)
+        # A longer campaign gets a true vote accepted under another name, by registering the voter's key as its own.
+        for budget in small_or_whole([], [500]):
+            self.parley(0, f"attack {flawed} --budget {budget}", "receivers rejected every altered Proposal")
 
     def test_the_adversary_seals_for_accomplices_and_nobody_else(self):
         self.write("pairs.py", HEAD + PAIRS)

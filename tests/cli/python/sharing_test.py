@@ -65,14 +65,16 @@ cells: collections.defaultdict[int, Cell]
 recent: collections.OrderedDict[int, int]
 chain: tuple[Ping, ...]
 seeds: list[int]
+longest: int
 def __init__(self): fill(self)
 def on_start(self): self.set_timer(1)
 def on_timer(self):
     if len(self.seeds) == 200:
-        assert shown(self) == live(self.seeds) and list(self.low) == sorted(self.low) and len(self.by) > 8
+        assert shown(self) == live(self.seeds) and list(self.low) == sorted(self.low) and self.longest > 8
         return self.emit(0)
     self.seeds.append(len(self.seeds) * 9 + self.choose(9 if len(self.seeds) > 100 else 1))
     change(self, self.seeds[-1])
+    self.longest = max(self.longest, len(self.by))
     self.set_timer(1)
 """
 

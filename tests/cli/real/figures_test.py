@@ -297,6 +297,14 @@ class Strategies(RealCase):
         if result["metrics"]["longest_stall_ms"] > 1500:  # on a busy machine, the load may begin only after the pause
             self.assertEqual(result["points"][0]["runs"][0]["bottleneck"]["kind"], "outage")
 
+    def test_a_load_without_any_answer_is_an_outage(self):
+        plan = {"protocol": "one_by_one", "n": 1, "t": 0, "parameters": {"service": 2}, "deploy": {"tick_ms": 10}}
+        plan["faults"] = {"pauses": [{"process": 0, "from_tick": 0, "until_tick": 70}]}
+        plan["load"] = {"rate": 100, "processes": [0], "warm_up": 0, "seconds": 0.5}
+        result = self.result((0, 3), f"load --source {HERE}/one_by_one.py", plan)
+        self.assertEqual(result["metrics"]["operations_per_second"], 0)
+        self.assertEqual(result["points"][0]["runs"][0]["bottleneck"]["kind"], "outage")
+
     def test_an_attack_before_the_measurement_is_named(self):
         self.result((0, 3), "load", PBFT | byzantine(attack("silent_primary"), process=0) | {"load": LOAD})
         self.assertIn("before the measurement", self.said)
