@@ -20,11 +20,28 @@ void count_payment(RoutedFunds::Totals& totals, const Ended& payment) {
   totals.victim_missed += payment.victim_missed;
 }
 
-// The books would have that payment twice.
-void blame_second_end(RoutedFunds& funds, ProcessId payer, const Ended& payment) {
-  funds.violations.insert(RoutedFunds::kConservation);
-  funds.reasons.push_back('p' + std::to_string(payer.value) + " reports the end of the payment " +
-                          std::to_string(payment.payment) + ", which is not open");
+void count_part(RoutedFunds& funds, const problems::InvoicePaid& part) {
+  const auto payment = funds.open.find(static_cast<std::uint32_t>(part.invoice.number));
+  if (payment == funds.open.end()) return;
+  payment->second.delivered += part.amount;
+  for (const problems::RouterFee& hop : part.fees) payment->second.fees += hop.fee;
+}
+
+// The books rest on this report. The parts are what payee_paid and routers_paid compare with the other nodes' income.
+void check_end(RoutedFunds& funds, ProcessId payer, const Ended& end) {
+  const auto blame = [&](const std::string& what) {
+    if (!funds.violations.contains(RoutedFunds::kConservation))
+      funds.reasons.push_back('p' + std::to_string(payer.value) + " ends the payment " + std::to_string(end.payment) + what);
+    funds.violations.insert(RoutedFunds::kConservation);
+  };
+  const auto amounts = [](Msat delivered, Msat fees) {
+    return std::to_string(delivered) + " msat and " + std::to_string(fees) + " in fees";
+  };
+  const auto open = funds.open.extract(end.payment);
+  if (!funds.ended.insert(end.payment).second) return blame(" a second time");
+  if (open.empty()) return blame(", which has not started");
+  if (const auto& parts = open.mapped(); parts.delivered != end.delivered || parts.fees != end.fees)
+    blame(" with " + amounts(end.delivered, end.fees) + ", but has paid " + amounts(parts.delivered, parts.fees));
 }
 
 void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
@@ -64,10 +81,14 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                         [&](const Started& start) {
                           ++totals.started;
                           unstarted.erase(start.payment);
-                          open.emplace(start.payment, who);
+                          open.emplace(start.payment, OpenPayment{who});
+                        },
+                        [&](const problems::InvoicePaid& part) {
+                          count_part(*this, part);
+                          payments.note(who, part);
                         },
                         [&](const Ended& payment) {
-                          if (open.erase(payment.payment) == 0) blame_second_end(*this, who, payment);
+                          check_end(*this, who, payment);
                           count_payment(totals, payment);
                           owed[who] -= payment.delivered + payment.fees + payment.upfront;
                           in_transit += payment.delivered + payment.fees;

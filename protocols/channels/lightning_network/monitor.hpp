@@ -56,7 +56,7 @@ struct RoutedFunds {
   using Routed = problems::RoutedPayments;
   static constexpr std::array kProperties{
       PropertyInfo{"conservation", PropertyKind::kAlways,
-                   "the chain pays out the deposits, and a payment ends once; without faults, payers spend what payees "
+                   "the chain pays out the deposits, and a payment ends once, with what it has paid; without faults, payers spend what payees "
                    "and routers get",
                    "a settlement"},
       PropertyInfo{"no_honest_loss", PropertyKind::kAlways,
@@ -76,6 +76,13 @@ struct RoutedFunds {
     Msat fees = 0, upfront = 0, victim_income = 0, victim_missed = 0;
   };
 
+  // With the sums of the parts that it has paid.
+  struct OpenPayment {
+    ProcessId payer;
+    Msat delivered = 0;
+    Msat fees = 0;
+  };
+
   ProcessSet correct;
   std::optional<ProcessId> victim;
   PerProcess<Msat> owed;  // modulo 2^64
@@ -89,7 +96,8 @@ struct RoutedFunds {
   PropertySet violations;
   Routed payments;
   std::set<std::uint64_t> unstarted;  // the invoices of correct payers, where no message is lost
-  std::map<std::uint32_t, ProcessId> open;  // the payments that have started and not ended, with their payers
+  std::map<std::uint32_t, OpenPayment> open;
+  std::set<std::uint32_t> ended;
   std::uint64_t load_ticks = 0;
   std::vector<std::string> reasons;  // for the explanation of a violation
 

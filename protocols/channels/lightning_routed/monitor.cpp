@@ -30,7 +30,7 @@ void note(CommittedFunds& monitor, ProcessId /*who*/, const Reckoning& end) {
     if (monitor.inexcusable.contains(node)) return;
     if (funds.correct.contains(node)) ++monitor.absentees;
     funds.correct.erase(node);
-    std::erase_if(funds.open, [&](const auto& payment) { return payment.second == node; });
+    std::erase_if(funds.open, [&](const auto& payment) { return payment.second.payer == node; });
     funds.payments.excuse(node);
   });
   monitor.burnt_dust = end.dust;

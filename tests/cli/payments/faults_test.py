@@ -47,15 +47,22 @@ HASTY = Edit(
 BUSY = Edit("payer.cpp", "if (step.node.jammer ||", "if ((BUG && !step.node.payments.empty()) || step.node.jammer ||")
 LAVISH = Edit("routing.cpp", "if (fees > fee_limit(", "if (!BUG && fees > fee_limit(")
 PADDED = Edit("routing.cpp", "amount += terms.fee(amount);", "amount += terms.fee(amount) + (BUG ? 1 : 0);")
-ECHO = Edit(
+AGAIN = Edit(
+    "payer.cpp",
+    "  step.context.cancel_timer(PatienceOver{number});",
+    """if (BUG) step.context.emit(Started{number}), step.context.emit(Ended{number});
+       step.context.cancel_timer(PatienceOver{number});""",
+)
+HOPEFUL = Edit(
     "payer.cpp",
     "  step.context.emit(payment.result);",
-    "if (BUG) step.context.emit(Ended{number}); step.context.emit(payment.result);",
+    "if (BUG) payment.result.delivered = payment.invoice.amount; step.context.emit(payment.result);",
 )
 OTHERS = {
     "lavish": LAVISH,
     "padded": PADDED,
-    "echo": ECHO,
+    "again": AGAIN,
+    "hopeful": HOPEFUL,
     "policy": POLICY,
     "upfront": UPFRONT,
     "forgetful": FORGETFUL,
@@ -143,8 +150,10 @@ class Faults(PaymentCase):
         self.experiment(**run, max_fee=31)
         self.edited("padded", 0, "simulate e.json")  # a router may be offered more than it asks
         self.assertEqual(self.result["metrics"]["fee"], 31)
-        self.assertEqual(self.edited("echo", 1, "simulate e.json")["conservation"], "violated")
-        self.assertIn("p0 reports the end of the payment 0, which is not open", self.said)
+        self.experiment(**run, max_fee=29)
+        for name, reason in (("again", "a second time"), ("hopeful", "with 100 msat and 0 in fees, but has paid 0")):
+            self.assertEqual(self.edited(name, 1, "simulate e.json")["conservation"], "violated")
+            self.assertIn(f"p0 ends the payment 0 {reason}", self.said)
 
     def check_second_payment(self) -> None:
         """The cheaper route has no funds, so the payment takes two attempts."""
