@@ -210,6 +210,7 @@ std::optional<Failure> contain(FunctionRef<void()> work, const std::uint32_t& pr
   } catch (const EnvironmentError&) {
     throw;
   } catch (const std::bad_alloc&) {
+    if (hang_seconds >= kAnyResources) throw;
     return Failure{Failure::Kind::kException, "asked for more memory than is available (std::bad_alloc)"};
   } catch (const std::length_error& error) {  // its text names only a function, such as vector::reserve
     return Failure{Failure::Kind::kException, std::string("threw ") + error.what() + " (a size is too large)"};

@@ -21,6 +21,8 @@ struct Failure {
 };
 
 inline constexpr double kHangSeconds = 2;
+// As `hang_seconds`, where the work may rightly need any time and memory: std::bad_alloc then passes through too.
+inline constexpr double kAnyResources = 1e9;
 
 // Calls `work`, and says how it failed: by an exception, a failed check(), a fatal signal, or by using `hang_seconds`
 // of CPU time while `progress` stays the same. InputError and EnvironmentError pass through. Except after an exception,

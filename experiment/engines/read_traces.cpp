@@ -89,8 +89,14 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
                                  tcp::merge_traces(traces).unsent));
   tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
   merged.trace.violation = std::move(first.violation);
-  merged.trace.failure = std::move(first.failure);
-  count_forgetful(find_protocol(experiment_of(merged.trace, files.front())), merged.trace);
+  const ProtocolEntry& entry = find_protocol(experiment_of(merged.trace, files.front()));
+  if (const auto failed = std::ranges::find_if(traces, [](const auto& one) { return one.failure.has_value(); });
+      failed != traces.end()) {
+    merged.trace.failure = std::move(failed->failure);
+    if (!merged.trace.steps.empty()) merged.trace.failure->step.tick = merged.trace.steps.back().tick;
+    if (merged.trace.violation.empty()) world::set_violation(merged.trace, kHandlersReturn.name, entry.properties);
+  }
+  count_forgetful(entry, merged.trace);
   return {std::move(merged.trace), merged.unsent};
 }
 

@@ -52,8 +52,9 @@ sim::Options run_options(const Experiment& experiment, const Runnable& runnable,
   options.warm_up_ticks = experiment.warm_up_ticks;
   options.stop = verb.stop;
   options.inspections = inspections_of(experiment, runnable.processes, seed == verb.seed);
+  options.contains_failures = true;
   // In a large instance the simulator's own work between two steps can look like a hang.
-  options.contains_failures = runnable.processes <= kLargestTraced;
+  options.may_take_long = runnable.processes > kLargestTraced;
   return options;
 }
 

@@ -71,7 +71,8 @@ Simulator simulator_of(const typename P::Config& config, const faults::FaultPlan
     };
     if (!options.contains_failures) {
       run();
-    } else if (const auto failure = contain(run, simulation->progress())) {
+    } else if (const auto failure =
+                   contain(run, simulation->progress(), options.may_take_long ? kAnyResources : kHangSeconds)) {
       result = simulation->failed(failure->text);
       discard(simulation, *failure);
     }

@@ -115,10 +115,8 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
   return run_node_group(experiment, options, M::correct(config), process_count(config), [&](const NodeSetup& setup) {
     NodeRun& run = setup.run;
     typename tcp::Node<M>::Callbacks callbacks;
-    if (options.reports_start) {
-      config.acts = &run.acts();
-      callbacks.on_failed_handler = [&run](const world::FailedStep& failed) { run.end_at(failed); };
-    }
+    if (options.reports_start) config.acts = &run.acts();
+    callbacks.on_failed_handler = [&run](const world::FailedStep& failed) { run.end_at(failed); };
     callbacks.on_output = [&run, rule, is_log, self = ProcessId{setup.id}](const typename M::Output& output) {
       run.count_output(self, rule, problems::mark_of<typename P::Problem>(rule, self, output));
       if (const auto* entry = is_log ? node_detail::applied_in<P>(output) : nullptr) run.count_applied(self, *entry);

@@ -119,6 +119,7 @@ tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSe
   node.shared_cluster = options.shared_cluster;
   node.shared_transport = options.shared_transport;
   node.dates_crashes = options.reports_start;
+  node.limits_steps = options.reports_start;
   node.keeps_log = options.keeps_log;
   for (std::uint32_t id = 0; id < processes && correct.size() < processes; ++id)
     if (!correct.contains(ProcessId{id})) node.faulty.push_back(id);

@@ -116,7 +116,7 @@ void show_steps(const world::Trace& trace, const Explanation& explanation, CodeR
   std::set<std::size_t> steps(explanation.key_steps.begin(), explanation.key_steps.end());
   if (!report.suspects.empty()) steps.insert(report.suspects.front().step);
   for (std::size_t at = 0; at < trace.steps.size(); ++at)
-    if (trace.steps[at].cut != 0) steps.insert(at);
+    if (trace.steps[at].cut != 0 || trace.steps[at].cut.loses_outputs) steps.insert(at);
   const Causality causality(trace);
   ValueTable values(explanation.typed.get());
   for (const std::size_t at : steps) {
@@ -124,6 +124,7 @@ void show_steps(const world::Trace& trace, const Explanation& explanation, CodeR
     report.shown.push_back(
         {at, event_text(step, explanation), causality.state_changes(at, values, kWholeValue), step.outputs});
     if (step.cut != 0) report.shown.back().event += ", and crashes " + world::describe_cut(step.cut);
+    if (step.cut.loses_outputs) report.shown.back().event += ", and crashes before any output of it leaves";
     for (std::string& output : report.shown.back().outputs)
       output = brief(output, kWholeValue, explanation.typed.get());
   }

@@ -168,6 +168,7 @@ class Node : private NodeHandler {
   }
   Effects<P>& run_handler(const world::Event<P>& event);
   void take_step(world::Event<P> event);
+  world::FailedStep trace_failure(world::Event<P> event, std::string what);
   void on_timer(const TimerType<P>& timer);
   bool is_authentic(const typename P::Message& message);
   bool is_checked(ProcessId signer) const { return core_.options().clients_sign || signer.value < config_.n; }

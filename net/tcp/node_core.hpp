@@ -71,6 +71,7 @@ struct NodeOptions {
   bool awaits_boot = false;   // its first step waits for a call of boot()
   std::shared_ptr<runtime::Transport> transport = {};  // if given, used instead of TCP
   std::shared_ptr<runtime::Storage> storage = {};      // if given, used instead of `data_folder`
+  bool limits_steps = true;                            // with on_failed_handler: a long step is a hang
   bool tunes_allocator = true;                         // of the whole program
 };
 

@@ -110,14 +110,15 @@ void Node<P>::take_step(world::Event<P> event) {
   Effects<P>* effects = nullptr;
   const auto run = [&] { effects = &run_handler(event); };
   if (!on_failed_handler_) {
-    run();
-  } else if (const std::optional<Failure> failure = contain(run, kWithinOneStep)) {
-    event.choices = choices_.taken();
-    world::TraceStep step = world::describe_tersely(NodeCore::tick_now(), event, local_, {}, false);
-    if (event.message) step.text = parley::to_text(symbolic(*event.message));
-    if (event.kind == world::EventKind::kInject) step.message = world::to_hex(encode(symbolic(*event.message)));
-    if (event.timer) step.text = world::text_of<P>(symbolic(*event.timer));
-    return on_failed_handler_({std::move(step), failure->text});
+    try {
+      run();
+    } catch (const std::exception& error) {
+      trace_failure(std::move(event), std::string("threw ") + error.what());
+      throw;
+    }
+  } else if (const auto failure =
+                 contain(run, kWithinOneStep, core_.options().limits_steps ? kHangSeconds : kAnyResources)) {
+    return on_failed_handler_(trace_failure(std::move(event), failure->text));
   }
   if (on_step_) {
     event.choices = choices_.taken();
@@ -125,6 +126,17 @@ void Node<P>::take_step(world::Event<P> event) {
     on_step_(event, *effects);
   }
   after_step(std::move(event), *effects);
+}
+
+template <Process P>
+world::FailedStep Node<P>::trace_failure(world::Event<P> event, std::string what) {
+  event.choices = choices_.taken();
+  world::FailedStep failed{world::describe_tersely(NodeCore::tick_now(), event, local_, {}, false), std::move(what)};
+  if (event.message) failed.step.text = parley::to_text(symbolic(*event.message));
+  if (event.kind == world::EventKind::kInject) failed.step.message = world::to_hex(encode(symbolic(*event.message)));
+  if (event.timer) failed.step.text = world::text_of<P>(symbolic(*event.timer));
+  if (core_.trace() != nullptr) core_.trace()->append_failure(failed);
+  return failed;
 }
 
 // The tape has no clock, so the handler reads the recorded time.

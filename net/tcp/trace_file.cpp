@@ -59,7 +59,7 @@ bool is_crash(const nlohmann::json& line) {
   return line.is_object() && line.contains("kind") && line["kind"] == world::name_of(world::EventKind::kCrash);
 }
 
-// None if `last` is a crash already, or no step.
+// None if `last` is a crash already, or has no tick: a header or a failure.
 std::optional<world::TraceStep> crash_after(const nlohmann::json& last, ProcessId process, std::uint64_t tick) {
   if (!last.contains("tick") || !last["tick"].is_number_unsigned() || is_crash(last)) return std::nullopt;
   world::TraceStep crash;
@@ -192,7 +192,10 @@ TraceFile TraceFile::recover(const std::string& path, const world::Trace& header
 
 void TraceFile::continue_from(const std::string& text, std::uint64_t durable_line) {
   std::istringstream whole(text);
-  (void)world::parse_trace(whole, path_);  // throws if it is no trace
+  if (const world::Trace parsed = world::parse_trace(whole, path_); parsed.failure) {  // throws if it is no trace
+    lines_ = parsed.steps.size();
+    return end();
+  }
   std::istringstream lines(text);
   std::string line;
   std::getline(lines, line);
@@ -246,6 +249,11 @@ std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists, boo
 
 void TraceFile::append_release(ProcessId process, std::uint64_t tick, std::uint64_t steps) {
   if (!ended_) append_line({{"kind", world::kRelease}, {"process", process.value}, {"tick", tick}, {"steps", steps}});
+}
+
+void TraceFile::append_failure(const world::FailedStep& failed) {
+  if (!ended_) append_line({{"kind", world::kFailure}, {world::kFailure, world::failure_to_json(failed)}});
+  ended_ = true;
 }
 
 bool TraceFile::append_line(const nlohmann::json& line) {

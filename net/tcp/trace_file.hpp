@@ -47,6 +47,9 @@ class TraceFile {
   // The oldest `steps` that are held are released now.
   void append_release(ProcessId process, std::uint64_t tick, std::uint64_t steps);
 
+  // Nothing follows it, even if the node starts again.
+  void append_failure(const world::FailedStep& failed);
+
   // For a node that starts again. Unless its launcher has recorded the crash, it gets the time of the last step.
   void append_crash(world::TraceStep crash);
 
@@ -70,7 +73,8 @@ class TraceFile {
 };
 
 // A node cannot record its own death, so its launcher does, once the node has exited. `tick` is on the nodes' clock,
-// and is raised to that of the last step. A trace that has ended, has no step or ends in a crash stays as it is.
+// and is raised to that of the last step. A trace that has ended, has no step, or ends in a crash or a
+// failure stays as it is.
 void record_crash(const std::string& path, ProcessId process, std::uint64_t tick);
 
 // Whether the node went on after the end of this trace. A copy of the file may need the mark anew.

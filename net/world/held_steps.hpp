@@ -34,6 +34,14 @@ class HeldSteps {
     return true;
   }
 
+  // The steps that are held have happened, but will never be released.
+  void lose_outputs() {
+    for (const std::size_t lost : std::exchange(held_, {})) {
+      steps_[lost].cut.loses_outputs = true;
+      steps_[lost].outputs.clear();
+    }
+  }
+
   std::vector<TraceStep> finish() && {
     if (held_.empty()) return std::move(steps_);
     TraceStep last = std::move(steps_.back());
@@ -44,13 +52,6 @@ class HeldSteps {
   }
 
  private:
-  void lose_outputs() {
-    for (const std::size_t lost : std::exchange(held_, {})) {
-      steps_[lost].cut.loses_outputs = true;
-      steps_[lost].outputs.clear();
-    }
-  }
-
   std::vector<TraceStep> steps_;
   std::deque<std::size_t> held_;  // places in `steps_`
 };

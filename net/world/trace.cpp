@@ -162,6 +162,12 @@ TraceStep read_step(const LineReader& reader) {
   return step;
 }
 
+FailedStep read_failure(const LineReader& reader) {
+  const json& failure = *reader.find(kFailure, true);
+  if (!failure.is_object()) reader.fail(kFailure, "expected an object");
+  return {read_step(reader.of(failure)), reader.of(failure).text("what", true)};
+}
+
 Trace read_header(const LineReader& reader) {
   if (reader.number("parley_trace", true, 3) == 0) reader.fail("parley_trace", "expected trace version 1, 2 or 3");
   Trace trace;
@@ -178,10 +184,7 @@ Trace read_header(const LineReader& reader) {
   if (reader.find("owed_from", false) != nullptr) trace.owed_from = reader.number("owed_from", true, ~std::uint64_t{0});
   if (reader.find("repeats_from", false) != nullptr)
     trace.repeats_from = reader.number("repeats_from", true, ~std::uint64_t{0});
-  if (const json* failure = reader.find("failure", false)) {
-    if (!failure->is_object()) reader.fail("failure", "expected an object");
-    trace.failure = {read_step(reader.of(*failure)), reader.of(*failure).text("what", true)};
-  }
+  if (reader.find(kFailure, false) != nullptr) trace.failure = read_failure(reader);
   return trace;
 }
 
@@ -286,11 +289,14 @@ json header_to_json(const Trace& trace) {
   if (trace.repeats_from) header["repeats_from"] = *trace.repeats_from;
   if (trace.has_timers) header["has_timers"] = true;
   if (trace.dates_crashes) header["dates_crashes"] = true;
-  if (trace.failure) {
-    header["failure"] = step_to_json(trace.failure->step);
-    header["failure"]["what"] = trace.failure->what;
-  }
+  if (trace.failure) header[kFailure] = failure_to_json(*trace.failure);
   return header;
+}
+
+json failure_to_json(const FailedStep& failed) {
+  json failure = step_to_json(failed.step);
+  failure["what"] = failed.what;
+  return failure;
 }
 
 json step_to_json(const TraceStep& step) {
@@ -350,7 +356,11 @@ Trace parse_trace(std::istream& in, const std::string& file) {
       throw InputError(file, "line " + std::to_string(line), "expected a line of at most 64 MiB");
     const json object = parse_line(text, file, line);
     const LineReader reader(object, file, line);
-    if (reader.text("kind", false) != kRelease) {
+    const std::string kind = reader.text("kind", false);
+    if (kind == kFailure) {
+      trace.failure = read_failure(reader);
+      steps.lose_outputs();  // the failing step builds on those that are held
+    } else if (kind != kRelease) {
       steps.add(read_step(reader), reader.flag(kHeld));
     } else if (!steps.release(reader.process("steps", true), reader.number("tick", true, ~std::uint64_t{0}))) {
       reader.fail("steps", "expected at most as many as are held");

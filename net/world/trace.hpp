@@ -97,6 +97,8 @@ struct Trace {
 // says when the oldest such `steps` were released. It is read into their ticks (held_steps.hpp).
 inline constexpr std::string_view kHeld = "held";
 inline constexpr std::string_view kRelease = "release";
+// A node cannot change its header, so there a last line of this kind has the header's member `failure`.
+inline constexpr std::string_view kFailure = "failure";
 
 // Makes the trace a counterexample to `property`. Any schedule can refute safety, but a run refutes liveness only if it
 // is fair to the timers. Its file therefore holds them, so that replay can tell when the code sets other ones.
@@ -118,6 +120,7 @@ std::optional<Bytes> from_hex(std::string_view text);
 
 nlohmann::json header_to_json(const Trace& trace);
 nlohmann::json step_to_json(const TraceStep& step);
+nlohmann::json failure_to_json(const FailedStep& failed);
 
 void print_trace(const Trace& trace, std::ostream& out);
 void write_trace(const Trace& trace, const std::filesystem::path& path);  // throws EnvironmentError

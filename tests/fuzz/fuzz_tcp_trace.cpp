@@ -56,11 +56,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     header.protocol = "bracha";
     header.engine = "node";
     tcp::TraceFile file(memory.path(), header, data[0]);
-    const std::size_t kept = reread(memory).steps.size();
-    check(kept == file.lines(), "every line that was kept is a step");
-    file.append({}, true);
+    const std::uint64_t kept = file.lines();
+    if (file.ended()) return 0;
+    world::TraceStep restart;  // after it, steps that were still held count too
+    restart.kind = world::EventKind::kRestart;
+    file.append(restart, true);
     const world::Trace trace = reread(memory);
-    check(trace.steps.size() == kept + 1, "the trace goes on behind them");
+    check(trace.steps.size() == kept + 1, "every step that was kept is read, and the trace goes on behind them");
     check(tcp::merge_traces({trace, trace}).trace.steps.size() == 2 * trace.steps.size(), "merging loses no step");
   } catch (const InputError& error) {
     check(error.file() == memory.path(), "the error names the file");

@@ -191,8 +191,22 @@ class Verdicts(RealCase):
         (self.folder / "log.py").write_text(text.replace("(append.index, append.index)", "(1 // (3 - append.index), 0)"))
         self.result(1, "up log.py --set deploy/seconds=60")
         self.assertEqual(self.verdicts["handlers_return"], "violated")
-        self.shell(1, "parley replay out/up.trace.jsonl --source log.py --out again", "ZeroDivisionError")
-        self.assertNotIn("diverges", self.said)
+        for traces in ("out/up.trace.jsonl", "out/up/node-*.trace.jsonl"):
+            self.shell(1, f"parley replay {traces} --source log.py --out again", "ZeroDivisionError")
+            self.assertNotIn("diverges", self.said)
+
+    def test_a_failing_handler_is_a_violation_without_a_launcher_and_at_any_size(self):
+        text = (HERE / "take_turns.py").read_text().replace("self.set_timer(20)", "self.set_timer(1 // 0)")
+        (self.folder / "take_turns.py").write_text(text)
+        plan = {"protocol": "take_turns", "n": 3, "t": 1, "deploy": {"tick_ms": 1}}
+        self.result(1, "up --source take_turns.py", plan)
+        for _ in range(2):  # a restart leaves the failure in the trace
+            line = "parley node --cluster out/up/cluster.json --source take_turns.py --id 1 --out own --seconds 60"
+            self.shell(1, line, "the handler threw ZeroDivisionError")
+            self.result(1, "replay own/node-1.trace.jsonl --source take_turns.py --out again")
+            self.assertEqual(self.verdicts["handlers_return"], "violated")
+        self.result(1, "simulate --source take_turns.py", plan | {"n": 100})
+        self.assertEqual(self.verdicts["handlers_return"], "violated")
 
 
 class Figures(RealCase):
