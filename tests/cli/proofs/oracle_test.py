@@ -63,7 +63,9 @@ class Oracle(Case):
                 seen[f"explore: {explored['agreement']}"] += 1
                 self.assertFalse(is_proved and explored["agreement"] == "violated")
                 if explored["agreement"] == "holds":
-                    self.parley((0, 3), f"attack e.json --source {file.name} --budget 100")
+                    # A campaign also tries other sizes, of which only a proof speaks.
+                    size = "" if is_proved else """--set 'attack/pin=["n","t"]'"""
+                    self.parley((0, 3), f"attack e.json --source {file.name} --budget 100 {size}")
         print(dict(seen))
         self.assertTrue(seen["holds"] and seen["violated"], seen)
 
