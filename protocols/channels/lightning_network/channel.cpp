@@ -64,6 +64,7 @@ void refuse(const Step& step, const Add& add, Reason reason) {
     step.context.emit(KeptUpfront{htlc.upfront});
     step.tally(&NodeRow::upfront_income, htlc.upfront);
   }
+  if (htlc.upfront > 0 && !can_claim) step.context.emit(LapsedUpfront{htlc.upfront});
   if (!add.onward.empty()) step.tally(&NodeRow::failed);
   step.context.send(add.htlc.signer(), Fail{step.context.sign(Release{htlc.id}), {htlc.id.arc, reason}});
 }
@@ -249,8 +250,6 @@ void fulfil(const Step& step, HtlcId id, const Preimage& preimage, const Shares&
   found->second.preimage = preimage;
   found->second.shares = shares;
   found->second.blocks_waited.reset();
-  if (found->second.htlc.statement().expiry <= step.node.height + grace_of(step.config) + step.claim_blocks)
-    step.context.emit(problems::NoTimeToWait{step.graph.tail(id.arc), id.arc / 2, id.number});
   step.context.send(step.graph.tail(id.arc), Fulfil{id, preimage, shares});
 }
 

@@ -34,6 +34,12 @@ const Htlc* upstream_of(const Step& step, const Offered& offered) {
   return found == step.node.accepted.end() ? nullptr : &found->second.htlc.statement();
 }
 
+// Judged where the preimage becomes known, so that a node which dawdles afterwards has no excuse.
+void report_if_late(const Step& step, const Htlc& in) {
+  if (in.expiry <= step.node.height + grace_of(step.config) + step.claim_blocks)
+    step.context.emit(problems::NoTimeToWait{step.graph.tail(in.id.arc), in.id.arc / 2, in.id.number});
+}
+
 void end_relay(const Step& step, const Offered& offered, bool is_settled) {
   const Htlc* const in = upstream_of(step, offered);
   const Htlc& out = offered.htlc;
@@ -90,6 +96,7 @@ void collect(const Step& step, const Htlc& htlc) {
   const Preimage preimage = step.context.sign(htlc.hash);
   for (const HtlcId id : parts) {
     if (id != htlc.id) step.context.cancel_timer(HoldOver{id});
+    report_if_late(step, step.node.accepted.at(id).htlc.statement());
     fulfil(step, id, preimage);
   }
 }
@@ -125,6 +132,7 @@ void on_paid(const Step& step, const Offered& offered, const Preimage& preimage,
     end_relay(step, offered, true);
     const Htlc* const in = upstream_of(step, offered);
     if (in == nullptr) return;
+    report_if_late(step, *in);
     fulfil(step, *offered.upstream, preimage, with_own_share(step, *in, shares));
   } else if (!step.node.jammer) {
     on_part_paid(step, offered);

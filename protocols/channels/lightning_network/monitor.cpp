@@ -20,9 +20,16 @@ void count_payment(RoutedFunds::Totals& totals, const Ended& payment) {
   totals.victim_missed += payment.victim_missed;
 }
 
-void count_part(RoutedFunds& funds, const problems::InvoicePaid& part) {
+void blame_books(RoutedFunds& funds, const std::string& reason) {
+  if (!funds.violations.contains(RoutedFunds::kConservation)) funds.reasons.push_back(reason);
+  funds.violations.insert(RoutedFunds::kConservation);
+}
+
+void count_part(RoutedFunds& funds, ProcessId payer, const problems::InvoicePaid& part) {
   const auto payment = funds.open.find(static_cast<std::uint32_t>(part.invoice.number));
-  if (payment == funds.open.end()) return;
+  if (payment == funds.open.end())
+    return blame_books(funds, 'p' + std::to_string(payer.value) + " pays a part of the payment " +
+                                  std::to_string(part.invoice.number) + ", which is not open");
   payment->second.delivered += part.amount;
   for (const problems::RouterFee& hop : part.fees) payment->second.fees += hop.fee;
 }
@@ -30,9 +37,7 @@ void count_part(RoutedFunds& funds, const problems::InvoicePaid& part) {
 // The books rest on this report. The parts are what payee_paid and routers_paid compare with the other nodes' income.
 void check_end(RoutedFunds& funds, ProcessId payer, const Ended& end) {
   const auto blame = [&](const std::string& what) {
-    if (!funds.violations.contains(RoutedFunds::kConservation))
-      funds.reasons.push_back('p' + std::to_string(payer.value) + " ends the payment " + std::to_string(end.payment) + what);
-    funds.violations.insert(RoutedFunds::kConservation);
+    blame_books(funds, 'p' + std::to_string(payer.value) + " ends the payment " + std::to_string(end.payment) + what);
   };
   const auto amounts = [](Msat delivered, Msat fees) {
     return std::to_string(delivered) + " msat and " + std::to_string(fees) + " in fees";
@@ -62,6 +67,9 @@ void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   // A loss, for example of a paused router, has its own name, and it unbalances the books without destroying money.
   if (!has_loss && (funds.has_wrong_books || (is_faultless(funds) && funds.in_transit != 0)))
     funds.violations.insert(RoutedFunds::kConservation);
+  if (!has_loss && is_faultless(funds) && funds.upfront_in_transit.value_or(0) != 0)
+    blame_books(funds, "the upfront fees that payers spend and those that routers get differ by " +
+                           std::to_string(static_cast<std::int64_t>(funds.upfront_in_transit.value_or(0))) + " msat");
   funds.is_settled = true;
 }
 
@@ -72,6 +80,9 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
     owed[who] += amount;
     in_transit -= amount;
     has_payment = true;
+  };
+  const auto move_upfront = [&](Msat spent, Msat received) {
+    if (upfront_in_transit) *upfront_in_transit += spent - received;
   };
   std::visit(Overloaded{[&](const problems::InvoiceIssued& event) {
                           payments.note(who, event);
@@ -84,7 +95,7 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                           open.emplace(start.payment, OpenPayment{who});
                         },
                         [&](const problems::InvoicePaid& part) {
-                          count_part(*this, part);
+                          count_part(*this, who, part);
                           payments.note(who, part);
                         },
                         [&](const Ended& payment) {
@@ -92,6 +103,7 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                           count_payment(totals, payment);
                           owed[who] -= payment.delivered + payment.fees + payment.upfront;
                           in_transit += payment.delivered + payment.fees;
+                          move_upfront(payment.upfront, 0);
                           has_payment = has_payment || payment.delivered > 0;
                         },
                         [&](const Collected& income) { credit(income.amount); },
@@ -101,9 +113,12 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                         },
                         [&](const KeptUpfront& income) {
                           owed[who] += income.fee;
+                          move_upfront(0, income.fee);
                           if (who == victim) totals.victim_income += income.fee;
                         },
+                        [&](const LapsedUpfront& lapsed) { move_upfront(0, lapsed.fee); },
                         [&](const JamCost& cost) {
+                          move_upfront(cost.upfront, 0);
                           jam = cost;
                           owed[who] -= cost.upfront;
                         },

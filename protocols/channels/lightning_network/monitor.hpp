@@ -31,6 +31,10 @@ struct Forwarded {
 struct KeptUpfront {
   Msat fee = 0;
 };
+// Of an offer that came too late for its receiver to claim it. The offerer gets it back from the chain.
+struct LapsedUpfront {
+  Msat fee = 0;
+};
 struct JamCost {
   Msat upfront = 0;
   Msat most_locked = 0;
@@ -48,7 +52,7 @@ template <class... More>
 using OutputWith =
     std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut, problems::InvoicePaid,
                  problems::InvoiceIncome, problems::RelayEnded, problems::ForcedClose, problems::NoTimeToWait,
-                 PaymentRow, NodeRow, More..., problems::ClosedOnChain, problems::InvoiceIssued>;
+                 PaymentRow, NodeRow, More..., problems::ClosedOnChain, problems::InvoiceIssued, LapsedUpfront>;
 using Output = OutputWith<>;
 
 struct RoutedFunds {
@@ -88,6 +92,7 @@ struct RoutedFunds {
   PerProcess<Msat> owed;  // modulo 2^64
   Msat deposits = 0;
   Msat in_transit = 0;  // spent by payers, minus what payees and routers got
+  std::optional<Msat> upfront_in_transit;  // the same for upfront fees, unless an offer may be lost
   Totals totals;
   JamCost jam;
   bool has_payment = false;

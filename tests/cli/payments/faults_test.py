@@ -58,7 +58,15 @@ HOPEFUL = Edit(
     "  step.context.emit(payment.result);",
     "if (BUG) payment.result.delivered = payment.invoice.amount; step.context.emit(payment.result);",
 )
+EARLY = Edit(
+    "payer.cpp",
+    "  advance_payment(step, entry->second);",
+    "if (BUG) step.context.emit(Ended{invoice.number}); advance_payment(step, entry->second);",
+)
+FREE = Edit("channel.cpp", "if (step.config.charges_refused &&", "if (!BUG && step.config.charges_refused &&")
 OTHERS = {
+    "early": EARLY,
+    "free": FREE,
     "lavish": LAVISH,
     "padded": PADDED,
     "again": AGAIN,
@@ -112,6 +120,7 @@ class Faults(PaymentCase):
         self.check_plain_experiments()
         self.check_second_payment()
         self.check_payers_books()
+        self.check_refused_offers()
 
     def explore_other_terms(self) -> None:
         """The adversary's offers do not depend on whether the honest payment fits, and include upfront fees."""
@@ -150,10 +159,21 @@ class Faults(PaymentCase):
         self.experiment(**run, max_fee=31)
         self.edited("padded", 0, "simulate e.json")  # a router may be offered more than it asks
         self.assertEqual(self.result["metrics"]["fee"], 31)
+        self.assertEqual(self.edited("early", 1, "simulate e.json")["conservation"], "violated")
+        self.assertIn("p0 pays a part of the payment 0, which is not open", self.said)
         self.experiment(**run, max_fee=29)
         for name, reason in (("again", "a second time"), ("hopeful", "with 100 msat and 0 in fees, but has paid 0")):
             self.assertEqual(self.edited(name, 1, "simulate e.json")["conservation"], "violated")
             self.assertIn(f"p0 ends the payment 0 {reason}", self.said)
+
+    def check_refused_offers(self) -> None:
+        """With one slot, the next offer may overtake the message that frees it."""
+        top = {"network": {"scheduler": "events", "latency": {"type": "uniform", "min": 1, "max": 40}}}
+        schedule = [payment(0, 2, 9, 10 * at) for at in range(100)]
+        self.experiment(top, channels=[channel(0, 1, slots=1), channel(1, 2)], upfront_percent=50, schedule=schedule)
+        self.edited("", 0, "simulate e.json")
+        self.assertEqual(self.edited("free", 1, "simulate e.json")["conservation"], "violated")
+        self.assertIn("the upfront fees that payers spend and those that routers get differ", self.said)
 
     def check_second_payment(self) -> None:
         """The cheaper route has no funds, so the payment takes two attempts."""
