@@ -71,6 +71,27 @@ bool lacks_a_sender(const std::vector<world::Trace>& traces) {
   });
 }
 
+bool is_of_one_process(const world::Trace& trace) {
+  return std::ranges::all_of(trace.steps, [&](const auto& step) { return step.process == trace.steps[0].process; });
+}
+
+// Takes out the crashes with which nodes have recorded their stops: at the end of a run, those are no faults.
+std::vector<NodeEnd> take_ends(world::Trace& trace) {
+  std::map<std::uint32_t, std::size_t> last;
+  for (std::size_t at = 0; at < trace.steps.size(); ++at) last[trace.steps[at].process] = at;
+  std::vector<NodeEnd> ends;
+  std::vector<world::TraceStep> steps;
+  for (std::size_t at = 0; at < trace.steps.size(); ++at) {
+    const std::uint32_t process = trace.steps[at].process;
+    const bool is_stop = last[process] == at && trace.steps[at].kind == world::EventKind::kCrash;
+    if (!is_stop) steps.push_back(std::move(trace.steps[at]));
+    if (last[process] == at) ends.push_back({process, steps.size(), is_stop});
+  }
+  std::erase_if(ends, [&](const NodeEnd& end) { return end.steps == steps.size(); });
+  trace.steps = std::move(steps);
+  return ends;
+}
+
 }  // namespace
 
 FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
@@ -89,15 +110,18 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
                                  tcp::merge_traces(traces).unsent));
   tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
   merged.trace.violation = std::move(first.violation);
+  std::vector<NodeEnd> ends;
+  if (!merged.trace.dates_crashes && std::ranges::all_of(traces, is_of_one_process)) ends = take_ends(merged.trace);
   const ProtocolEntry& entry = find_protocol(experiment_of(merged.trace, files.front()));
   if (const auto failed = std::ranges::find_if(traces, [](const auto& one) { return one.failure.has_value(); });
       failed != traces.end()) {
     merged.trace.failure = std::move(failed->failure);
+    merged.unsent = 0;  // the run ends there
     if (!merged.trace.steps.empty()) merged.trace.failure->step.tick = merged.trace.steps.back().tick;
     if (merged.trace.violation.empty()) world::set_violation(merged.trace, kHandlersReturn.name, entry.properties);
   }
   count_forgetful(entry, merged.trace);
-  return {std::move(merged.trace), merged.unsent};
+  return {std::move(merged.trace), merged.unsent, std::move(ends)};
 }
 
 Experiment experiment_of(const world::Trace& trace, const std::filesystem::path& file) try {

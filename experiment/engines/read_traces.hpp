@@ -11,9 +11,17 @@
 
 namespace parley::cli {
 
+// Where a node that no launcher has watched was last known to be up.
+struct NodeEnd {
+  std::uint32_t process = 0;
+  std::size_t steps = 0;     // of the whole run, before that
+  bool is_recorded = false;  // it stopped there; otherwise it was killed at some later time, or still runs
+};
+
 struct FoundTrace {
   world::Trace trace;
   std::uint64_t left_out = 0;  // steps that say nothing, as the trace of another node ends before
+  std::vector<NodeEnd> ends = {};  // in order of time; only those after which other nodes take steps
 };
 
 // Several files are those that the nodes of one cluster left, a file a node, and become one trace. Throws InputError:

@@ -108,6 +108,7 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
     own.trace_file = options_.trace;
     own.trace_detail = world::TraceDetail::kTerse;
     own.experiment = embedded_experiment(cluster);
+    own.traces_stop = true;
     own.tunes_allocator = false;
     tcp::Node<Erased>::Callbacks callbacks;
     callbacks.on_output = [this](const Erased::Output& output) { on_output(output); };

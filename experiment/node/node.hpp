@@ -72,6 +72,7 @@ NodeControls make_node(const faults::MixedConfig<P>& config, const NodeOptions& 
                        typename tcp::Node<faults::Mixed<P>>::Callbacks callbacks) {
   using M = faults::Mixed<P>;
   tcp::NodeOptions links = setup.options;
+  links.traces_stop = !options.reports_start;
   std::shared_ptr<Follower<M>> follower;
   if (options.reports_start && !variable_or(kFollowsVariable).empty()) {
     follower = std::make_shared<Follower<M>>(setup.run.io(), options.cluster.parent_path() / kCueFile,

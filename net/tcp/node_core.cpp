@@ -360,6 +360,7 @@ void NodeCore::finish_stop() {
   if (!stopped_) return;
   stop_alarm_.cancel();
   if (shaper_) shaper_->flush();
+  if (trace_ && options_.traces_stop) trace_->append_stop(self_, tick_now());
   transport_->stop(stop_limit_, std::exchange(stopped_, nullptr));
 }
 

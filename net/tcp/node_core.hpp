@@ -54,6 +54,7 @@ struct NodeOptions {
   nlohmann::json experiment;  // for the trace's header
   std::vector<std::uint32_t> faulty;  // the same
   bool dates_crashes = false;         // the same
+  bool traces_stop = false;           // as a crash, where no launcher knows when this node was up
   std::uint64_t seed = 0;             // of the process's choices and timer draws; 0: from the system
   std::uint64_t snapshot_bytes = std::uint64_t{16} << 20;  // log grown by this much (and the last snapshot): a new one
   std::size_t max_held = std::size_t{64} << 20;

@@ -240,6 +240,10 @@ void TraceFile::append_crash(world::TraceStep crash) {
   (void)append(crash, false);
 }
 
+void TraceFile::append_stop(ProcessId process, std::uint64_t tick) {
+  if (const auto crash = crash_after(last_line(file_).first, process, tick); crash && !ended_) append(*crash, false);
+}
+
 std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists, bool is_held) {
   nlohmann::json line = world::step_to_json(step);
   if (persists) line[kPersists] = true;

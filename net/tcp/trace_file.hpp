@@ -53,6 +53,9 @@ class TraceFile {
   // For a node that starts again. Unless its launcher has recorded the crash, it gets the time of the last step.
   void append_crash(world::TraceStep crash);
 
+  // For a node that stops in order. To the others, that is a crash.
+  void append_stop(ProcessId process, std::uint64_t tick);
+
   bool ended() const { return ended_; }
   bool failed() const { return failed_; }  // ended by damage or for want of room, in this process
 

@@ -1,4 +1,6 @@
 // `replay`: carries out a run again step by step, in the world of its protocol, comparing every state.
+#include "net/world/replay.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
@@ -7,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "deploy/cluster/ended_nodes.hpp"
 #include "experiment/conformance/conform_trace.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/engines/read_traces.hpp"
@@ -15,7 +18,6 @@
 #include "experiment/modules/module.hpp"
 #include "experiment/settings.hpp"
 #include "experiment/traces/foreign_body.hpp"
-#include "net/world/replay.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/options/source.hpp"
 #include "targets/protocol/other_release.hpp"
@@ -67,6 +69,7 @@ VerbOutcome replay_trace(const Command& command) {
   end_at_failure(result, trace);
   std::span<const PropertyInfo> properties;
   if (!experiment.is_plain) {
+    judge_ended_nodes(experiment, found, result);
     report_faults_missing_from(experiment, trace, result);
     retell(experiment, trace, result, is_of_other_release(command.files.front()));
     properties = loaded_module(experiment.protocol).table->facts.properties;

@@ -186,6 +186,31 @@ class Verdicts(RealCase):
         self.assertIn("too large to check", replay(0, size=2**20, wrong_at=79)["not_checked"]["is_right"])
         self.assertNotIn("is_right", self.verdicts)
 
+    def test_a_node_that_a_user_has_stopped_is_down(self):
+        plan = {"protocol": "take_over", "n": 3, "t": 1, "parameters": {"delay": 10}, "deploy": {"tick_ms": 1}}
+        source = f"--source {HERE}/take_over.py"
+        self.result(1, f"up --time-limit 1 {source}", plan)
+
+        def leader(number, out):
+            words = f"parley node --cluster out/up/cluster.json {source} --id {number} --out {out} --seconds 60"
+            node = subprocess.Popen(words.split(), cwd=self.folder, stdout=subprocess.PIPE, text=True)
+            self.addCleanup(node.communicate)
+            self.addCleanup(node.kill)
+            self.assertIn("Leads", next(line for line in node.stdout if line.startswith("output")))
+            return node
+
+        for status, verdict, end in ((0, "holds", signal.SIGTERM), (3, "unknown", signal.SIGKILL), (1, "violated", None)):
+            nodes = [leader(0, verdict)]
+            if end:
+                nodes[0].send_signal(end)
+                nodes[0].wait()
+            nodes.append(leader(1, verdict))
+            for node in nodes:
+                node.terminate()
+                node.wait()
+            self.result(status, f"replay {verdict}/node-*.trace.jsonl {source} --out again")
+            self.assertEqual((self.verdicts["one_leader"], self.verdicts["one_has_a_term"]), (verdict, verdict))
+
     def test_a_failing_handler_is_a_violation(self):
         text = (HERE / "counter_log.py").read_text()
         (self.folder / "log.py").write_text(text.replace("(append.index, append.index)", "(1 // (3 - append.index), 0)"))

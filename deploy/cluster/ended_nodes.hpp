@@ -1,0 +1,13 @@
+// Nodes that a user has started have no plan, so a replay counts each as correct throughout. But one that has ended
+// while the others went on has crashed, and may no longer be a leader or hold a lock.
+#pragma once
+
+#include "experiment/engines/read_traces.hpp"
+
+namespace parley::cli {
+
+// Judges the safety violations of `result` again, with those crashes. One that disappears is unknown if the time of a
+// crash is.
+void judge_ended_nodes(const Experiment& experiment, const FoundTrace& found, VerbResult& result);
+
+}  // namespace parley::cli
