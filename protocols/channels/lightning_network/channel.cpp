@@ -98,8 +98,9 @@ void on_claimed(const Step& step, const Fulfil& claim) {
     remove_accepted(step, claim.id, true);
   } else if (arc < step.graph.arcs() && step.graph.tail(arc) == step.self) {
     step.sending(arc).is_closed = true;
-    if (step.node.offered.contains(claim.id))
-      on_paid(step, remove_offered(step, claim.id), claim.preimage, claim.shares);
+    if (!step.node.offered.contains(claim.id)) return;
+    on_preimage_seen(step, step.node.offered.at(claim.id));
+    on_paid(step, remove_offered(step, claim.id), claim.preimage, claim.shares);
   }
 }
 
@@ -276,6 +277,7 @@ void on_fulfil(const Step& step, ProcessId from, const Fulfil& message) {
   const auto found = step.node.offered.find(message.id);
   if (found == step.node.offered.end() || from != step.graph.head(message.id.arc)) return;
   if (!unlocks(message.preimage, message.shares, found->second.htlc)) return;
+  on_preimage_seen(step, found->second);
   step.context.send(from, Settle{step.context.sign(Receipt{message.id, found->second.htlc.amount})});
   on_paid(step, remove_offered(step, message.id), message.preimage, message.shares);
 }

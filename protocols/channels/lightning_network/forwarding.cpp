@@ -34,7 +34,6 @@ const Htlc* upstream_of(const Step& step, const Offered& offered) {
   return found == step.node.accepted.end() ? nullptr : &found->second.htlc.statement();
 }
 
-// Judged where the preimage becomes known, so that a node which dawdles afterwards has no excuse.
 void report_if_late(const Step& step, const Htlc& in) {
   if (in.expiry <= step.node.height + grace_of(step.config) + step.claim_blocks)
     step.context.emit(problems::NoTimeToWait{step.graph.tail(in.id.arc), in.id.arc / 2, in.id.number});
@@ -126,13 +125,16 @@ void on_accepted(const Step& step, const Add& add) {
   step.tally(&NodeRow::upfront_income, kept);
 }
 
+void on_preimage_seen(const Step& step, const Offered& offered) {
+  if (const Htlc* const in = offered.upstream ? upstream_of(step, offered) : nullptr) report_if_late(step, *in);
+}
+
 void on_paid(const Step& step, const Offered& offered, const Preimage& preimage, const Shares& shares) {
   if (offered.upstream) {
     step.context.emit(Forwarded{step.graph[offered.htlc.id.arc].terms.fee(offered.htlc.amount)});
     end_relay(step, offered, true);
     const Htlc* const in = upstream_of(step, offered);
     if (in == nullptr) return;
-    report_if_late(step, *in);
     fulfil(step, *offered.upstream, preimage, with_own_share(step, *in, shares));
   } else if (!step.node.jammer) {
     on_part_paid(step, offered);

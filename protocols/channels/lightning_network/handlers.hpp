@@ -46,6 +46,8 @@ bool is_overdue(const Step& step, Accepted& accepted);
 
 // forwarding.cpp
 void on_accepted(const Step& step, const Add& add);
+// Called where the preimage reaches the node, so that only a late arrival can excuse a forced close.
+void on_preimage_seen(const Step& step, const Offered& offered);
 void on_paid(const Step& step, const Offered& offered, const Preimage& preimage, const Shares& shares = {});
 void on_refunded(const Step& step, const Offered& offered, Failure failure);
 

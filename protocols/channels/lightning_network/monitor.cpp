@@ -84,58 +84,59 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
   const auto move_upfront = [&](Msat spent, Msat received) {
     if (upfront_in_transit) *upfront_in_transit += spent - received;
   };
-  std::visit(Overloaded{[&](const problems::InvoiceIssued& event) {
-                          payments.note(who, event);
-                          if (payments.is_timely && correct.contains(event.payer))
-                            unstarted.insert(event.invoice.number);
-                        },
-                        [&](const Started& start) {
-                          ++totals.started;
-                          unstarted.erase(start.payment);
-                          open.emplace(start.payment, OpenPayment{who});
-                        },
-                        [&](const problems::InvoicePaid& part) {
-                          count_part(*this, who, part);
-                          payments.note(who, part);
-                        },
-                        [&](const Ended& payment) {
-                          check_end(*this, who, payment);
-                          count_payment(totals, payment);
-                          owed[who] -= payment.delivered + payment.fees + payment.upfront;
-                          in_transit += payment.delivered + payment.fees;
-                          move_upfront(payment.upfront, 0);
-                          has_payment = has_payment || payment.delivered > 0;
-                        },
-                        [&](const Collected& income) { credit(income.amount); },
-                        [&](const Forwarded& income) {
-                          credit(income.fee);
-                          if (who == victim) totals.victim_income += income.fee;
-                        },
-                        [&](const KeptUpfront& income) {
-                          owed[who] += income.fee;
-                          move_upfront(0, income.fee);
-                          if (who == victim) totals.victim_income += income.fee;
-                        },
-                        [&](const LapsedUpfront& lapsed) { move_upfront(0, lapsed.fee); },
-                        [&](const JamCost& cost) {
-                          move_upfront(cost.upfront, 0);
-                          jam = cost;
-                          owed[who] -= cost.upfront;
-                        },
-                        [&](const Closed& books) {
-                          if (!is_faultless(*this)) return;
-                          // A router keeps what it was offered beyond its advertised fee.
-                          const auto surplus = static_cast<std::int64_t>(books.funds - owed[who]);
-                          if (surplus < 0) has_wrong_books = true;
-                          in_transit -= books.funds - owed[who];
-                        },
-                        [&](const PaidOut& chain) {
-                          check_payouts(*this, chain.payouts);
-                          payments.note(who, problems::AllSettled{});
-                        },
-                        [](const PaymentRow&) {}, [](const NodeRow&) {},
-                        [&](const auto& routed) { payments.note(who, routed); }},
-             output);
+  std::visit(
+      Overloaded{[&](const problems::InvoiceIssued& event) {
+                   payments.note(who, event);
+                   if (payments.is_timely && correct.contains(event.payer)) unstarted.insert(event.invoice.number);
+                 },
+                 [&](const Started& start) {
+                   ++totals.started;
+                   unstarted.erase(start.payment);
+                   open.emplace(start.payment, OpenPayment{who});
+                 },
+                 [&](const problems::InvoicePaid& part) {
+                   count_part(*this, who, part);
+                   payments.note(who, part);
+                 },
+                 [&](const Ended& payment) {
+                   check_end(*this, who, payment);
+                   count_payment(totals, payment);
+                   owed[who] -= payment.delivered + payment.fees + payment.upfront;
+                   in_transit += payment.delivered + payment.fees;
+                   move_upfront(payment.upfront, 0);
+                   has_payment = has_payment || payment.delivered > 0;
+                 },
+                 [&](const Collected& income) { credit(income.amount); },
+                 [&](const Forwarded& income) {
+                   credit(income.fee);
+                   if (who == victim) totals.victim_income += income.fee;
+                 },
+                 [&](const KeptUpfront& income) {
+                   owed[who] += income.fee;
+                   move_upfront(0, income.fee);
+                   if (who == victim) totals.victim_income += income.fee;
+                 },
+                 [&](const LapsedUpfront& lapsed) { move_upfront(0, have_closed.contains(who) ? lapsed.fee : 0); },
+                 [&](const JamCost& cost) {
+                   move_upfront(cost.upfront, 0);
+                   jam = cost;
+                   owed[who] -= cost.upfront;
+                 },
+                 [&](const Closed& books) {
+                   if (!is_faultless(*this)) return;
+                   if (upfront_in_transit) have_closed.insert(who);
+                   // A router keeps what it was offered beyond its advertised fee.
+                   const auto surplus = static_cast<std::int64_t>(books.funds - owed[who]);
+                   if (surplus < 0) has_wrong_books = true;
+                   in_transit -= books.funds - owed[who];
+                 },
+                 [&](const PaidOut& chain) {
+                   check_payouts(*this, chain.payouts);
+                   payments.note(who, problems::AllSettled{});
+                 },
+                 [](const PaymentRow&) {}, [](const NodeRow&) {},
+                 [&](const auto& routed) { payments.note(who, routed); }},
+      output);
 }
 
 // Only payments that succeed have a latency.

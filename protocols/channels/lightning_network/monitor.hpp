@@ -31,7 +31,7 @@ struct Forwarded {
 struct KeptUpfront {
   Msat fee = 0;
 };
-// Of an offer that came too late for its receiver to claim it. The offerer gets it back from the chain.
+// Of an offer that came after its receiver had closed. The offerer gets it back from the chain.
 struct LapsedUpfront {
   Msat fee = 0;
 };
@@ -93,6 +93,7 @@ struct RoutedFunds {
   Msat deposits = 0;
   Msat in_transit = 0;  // spent by payers, minus what payees and routers got
   std::optional<Msat> upfront_in_transit;  // the same for upfront fees, unless an offer may be lost
+  ProcessSet have_closed;
   Totals totals;
   JamCost jam;
   bool has_payment = false;

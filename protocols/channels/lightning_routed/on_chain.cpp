@@ -33,6 +33,7 @@ void resolve_offered(const Link& link, const Ledger& ledger, const network::Step
   for (const HtlcId id : ids_on(link.arc, router.node.offered)) {
     const auto claim = std::ranges::find(ledger.claims, id, &network::Fulfil::id);
     if (claim != ledger.claims.end()) {
+      on_preimage_seen(router, router.node.offered.at(id));
       on_paid(router, remove_offered(router, id), claim->preimage, claim->shares);
     } else if (!has_output(ledger, id)) {
       refund(router, id, {id.arc, network::Reason::kUnreachable});

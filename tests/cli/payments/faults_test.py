@@ -64,7 +64,16 @@ EARLY = Edit(
     "if (BUG) step.context.emit(Ended{invoice.number}); advance_payment(step, entry->second);",
 )
 FREE = Edit("channel.cpp", "if (step.config.charges_refused &&", "if (!BUG && step.config.charges_refused &&")
+LAX = Edit("channel.cpp", "const bool can_claim = ", "const bool can_claim = !BUG && ")
+SLOW = Edit(
+    "forwarding.cpp",
+    "    if (in == nullptr) return;",
+    """if (in == nullptr) return;
+       if (BUG) return void(step.node.accepted.at(*offered.upstream).preimage = preimage);""",
+)
 OTHERS = {
+    "lax": LAX,
+    "slow": SLOW,
     "early": EARLY,
     "free": FREE,
     "lavish": LAVISH,
@@ -143,6 +152,8 @@ class Faults(PaymentCase):
         self.assertIn("p1 loses", self.said)
         for line in ("simulate e.json", f"explore {EXAMPLE} --set explore/faulty=0"):  # this ends before a block
             self.assertEqual(self.edited("hasty", 1, line)["no_forced_close"], "violated")
+        self.experiment(**run, claim_deadline=1)
+        self.assertEqual(self.edited("slow", 1, "simulate e.json")["no_forced_close"], "violated")
         self.experiment({"t": 1, "properties": ["no_honest_loss"]}, **run)
         self.edited("unchecked_fee", 1, "attack e.json --budget 200000")
         for line in ("simulate e.json", "replay out/simulate-violation.trace.jsonl"):
@@ -172,8 +183,9 @@ class Faults(PaymentCase):
         schedule = [payment(0, 2, 9, 10 * at) for at in range(100)]
         self.experiment(top, channels=[channel(0, 1, slots=1), channel(1, 2)], upfront_percent=50, schedule=schedule)
         self.edited("", 0, "simulate e.json")
-        self.assertEqual(self.edited("free", 1, "simulate e.json")["conservation"], "violated")
-        self.assertIn("the upfront fees that payers spend and those that routers get differ", self.said)
+        for name in ("free", "lax"):
+            self.assertEqual(self.edited(name, 1, "simulate e.json")["conservation"], "violated")
+            self.assertIn("the upfront fees that payers spend and those that routers get differ", self.said)
 
     def check_second_payment(self) -> None:
         """The cheaper route has no funds, so the payment takes two attempts."""
