@@ -24,6 +24,11 @@ ProcessSet crashing_in(const Experiment& experiment, const world::Trace& trace) 
   return crashing;
 }
 
+// Whether a crash after so many steps is known to have come no earlier.
+bool is_dated(const world::Trace& trace, std::size_t steps) {
+  return trace.dates_crashes || (steps < trace.steps.size() && trace.steps[steps].is_stop);
+}
+
 // How many steps the run has before this process crashes; 0 if it took none. It may have been idle for long by then,
 // and a planned crash may never have come.
 std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, bool survives_restarts) {
@@ -39,7 +44,7 @@ std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, bool s
       if (!survives_restarts) break;
     }
   }
-  return trace.dates_crashes ? crash : after_last_step;
+  return is_dated(trace, crash) ? crash : after_last_step;
 }
 
 // Returns whether it has added a violation.
@@ -65,16 +70,14 @@ void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohm
     std::erase_if(document["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(), is_erased);
 }
 
-void name_limits_of_crashes(const Experiment& experiment, const world::Trace& trace, std::size_t crashes,
-                            VerbResult& result) {
+void name_limits_of_crashes(const Experiment& experiment, std::size_t crashes, bool are_dated, VerbResult& result) {
   name_never_correct(experiment, true, result);
   name_unjudged(crashes, result);
   world::Scope scope;
   scope.limit("churn", experiment.churn.has_value(),
               find_protocol(experiment).has_durable ? "a process counts as correct only until it first leaves"
                                                     : "what a process has output counts only until it first leaves");
-  scope.limit("last_step", crashes > 0 && !trace.dates_crashes,
-              "a process that crashes is judged only up to its last step");
+  scope.limit("last_step", !are_dated, "a process that crashes is judged only up to its last step");
   if (!scope.limits.empty()) add_scope(scope, result);
 }
 
@@ -114,7 +117,7 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
     if (trace.dates_crashes && end == trace.steps.size()) return stayed_up.push_back(process.value);
     crashed.emplace(end, process.value);
   });
-  if (crashed.empty() && stayed_up.empty()) return name_limits_of_crashes(experiment, trace, 0, result);
+  if (crashed.empty() && stayed_up.empty()) return name_limits_of_crashes(experiment, 0, true, result);
   Experiment earlier = experiment;
   world::Trace prefix = trace;
   const auto count_as_correct = [&](std::uint32_t process) {
@@ -132,7 +135,8 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   const bool has_recorded_violation = !std::exchange(prefix.violation, {}).empty();  // it may show only earlier
   if (has_recorded_violation || !stayed_up.empty()) result = replay(earlier, prefix);
   if (!stayed_up.empty() && exit_status(result) == kExitViolated) keep_prefix();
-  name_limits_of_crashes(experiment, trace, crashed.size(), result);
+  const bool are_dated = std::ranges::all_of(crashed, [&](const auto& crash) { return is_dated(trace, crash.first); });
+  name_limits_of_crashes(experiment, crashed.size(), are_dated, result);
   std::size_t number = crashed.size();
   for (const auto& [end, process] : crashed) {
     prefix.steps.resize(end);

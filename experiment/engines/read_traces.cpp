@@ -79,11 +79,12 @@ bool is_of_one_process(const world::Trace& trace) {
 std::vector<NodeEnd> take_ends(world::Trace& trace) {
   std::map<std::uint32_t, std::size_t> last;
   for (std::size_t at = 0; at < trace.steps.size(); ++at) last[trace.steps[at].process] = at;
+  for (const std::uint32_t process : trace.faulty) last[process] = trace.steps.size();  // its crash is planned
   std::vector<NodeEnd> ends;
   std::vector<world::TraceStep> steps;
   for (std::size_t at = 0; at < trace.steps.size(); ++at) {
     const std::uint32_t process = trace.steps[at].process;
-    const bool is_stop = last[process] == at && trace.steps[at].kind == world::EventKind::kCrash;
+    const bool is_stop = last[process] == at && trace.steps[at].is_stop;
     if (!is_stop) steps.push_back(std::move(trace.steps[at]));
     if (last[process] == at) ends.push_back({process, steps.size(), is_stop});
   }

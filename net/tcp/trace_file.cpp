@@ -241,7 +241,10 @@ void TraceFile::append_crash(world::TraceStep crash) {
 }
 
 void TraceFile::append_stop(ProcessId process, std::uint64_t tick) {
-  if (const auto crash = crash_after(last_line(file_).first, process, tick); crash && !ended_) append(*crash, false);
+  std::optional<world::TraceStep> crash = crash_after(last_line(file_).first, process, tick);
+  if (!crash || ended_) return;
+  crash->is_stop = true;
+  append(*crash, false);
 }
 
 std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists, bool is_held) {

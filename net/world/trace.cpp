@@ -158,6 +158,7 @@ TraceStep read_step(const LineReader& reader) {
   step.cut = reader.process("cut", false);
   if (const std::uint32_t point = reader.process("crash_at", false)) step.cut = {point, reader.processes("reaches")};
   step.cut.loses_outputs = reader.flag("loses_outputs");
+  step.is_stop = reader.flag("is_stop");
   step.digest = reader.number("digest", false, ~std::uint64_t{0});
   return step;
 }
@@ -319,6 +320,7 @@ json step_to_json(const TraceStep& step) {
   if (step.cut != 0) line[step.cut.counts_writes ? "cut" : "crash_at"] = step.cut.point;
   step.cut.reached.for_each([&](ProcessId id) { line["reaches"].push_back(id.value); });
   if (step.cut.loses_outputs) line["loses_outputs"] = true;
+  if (step.is_stop) line["is_stop"] = true;
   if (step.digest != 0) line["digest"] = step.digest;
   return line;
 }

@@ -57,6 +57,7 @@ struct TraceStep {
   std::vector<std::string> timers = {};  // those that the step sets and cancels, as text
   Cut cut = {};
   std::uint64_t hundredths = 0;  // of a timed exploration, and not in the file: the time, rounded up
+  bool is_stop = false;          // kCrash: a node without a launcher has stopped in order, and recorded that itself
 };
 
 // About as many as the step takes in memory, or in a file.

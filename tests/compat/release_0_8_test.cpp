@@ -31,6 +31,13 @@ TEST_F(EighthRelease, ARunOfPlusCalIsExecutedAgain) {
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "not executed again", replayed);
 }
 
+// Process 1 took a lock for good, but a sync error lost that output. Process 2 took the lock later.
+TEST_F(EighthRelease, AnOutputThatACrashLostStaysLost) {
+  expect_status(0, "cmake -E tar xf held.tar.xz");
+  for (const std::string traces : {"held/up.trace.jsonl", "held/node-*.trace.jsonl"})
+    expect_output(0, "parley replay --source held/take_turns.py " + traces, "verdict: holds");
+}
+
 TEST_F(EighthRelease, StoresKeepTheirValues) {
   expect_twelve_values_in_each_store();
 }

@@ -39,6 +39,15 @@ class RealCase(Case):
         self.verdicts = {one["property"]: one["verdict"] for one in result["verdicts"]}
         return result
 
+    def start_node(self, source, number, out):
+        """Of the cluster that `up` has left. Returns at its first output."""
+        words = f"parley node --cluster out/up/cluster.json {source} --id {number} --out {out} --seconds 60"
+        node = subprocess.Popen(words.split(), cwd=self.folder, stdout=subprocess.PIPE, text=True)
+        self.addCleanup(node.communicate)
+        self.addCleanup(node.kill)
+        next(line for line in node.stdout if line.startswith("output"))
+        return node
+
 
 class Verdicts(RealCase):
     def test_load_compares_the_replicas(self):
@@ -115,7 +124,8 @@ class Verdicts(RealCase):
         for status, faults in (
             (0, {"pauses": [full | {"until_tick": 35}]}),
             (1, {"pauses": [full | {"until_tick": 110}]}),
-            (1, {"crashes": [failed]}),  # it restarts without the lock, but has never said so
+            (1, {"crashes": [failed]}),  # it never says that it has given the lock back
+            (0, {"crashes": [failed | {"at_tick": 2}]}),  # its log has the lock, but it has never said so
         ):
             with self.subTest(faults=faults):
                 self.result(status, f"up --time-limit 1.5 {source}", plan | {"faults": faults})
@@ -191,25 +201,31 @@ class Verdicts(RealCase):
         source = f"--source {HERE}/take_over.py"
         self.result(1, f"up --time-limit 1 {source}", plan)
 
-        def leader(number, out):
-            words = f"parley node --cluster out/up/cluster.json {source} --id {number} --out {out} --seconds 60"
-            node = subprocess.Popen(words.split(), cwd=self.folder, stdout=subprocess.PIPE, text=True)
-            self.addCleanup(node.communicate)
-            self.addCleanup(node.kill)
-            self.assertIn("Leads", next(line for line in node.stdout if line.startswith("output")))
-            return node
-
         for status, verdict, end in ((0, "holds", signal.SIGTERM), (3, "unknown", signal.SIGKILL), (1, "violated", None)):
-            nodes = [leader(0, verdict)]
+            nodes = [self.start_node(source, 0, verdict)]
             if end:
                 nodes[0].send_signal(end)
                 nodes[0].wait()
-            nodes.append(leader(1, verdict))
+            nodes.append(self.start_node(source, 1, verdict))
             for node in nodes:
                 node.terminate()
                 node.wait()
             self.result(status, f"replay {verdict}/node-*.trace.jsonl {source} --out again")
             self.assertEqual((self.verdicts["one_leader"], self.verdicts["one_has_a_term"]), (verdict, verdict))
+
+    def test_a_restart_hides_nothing_that_came_before_the_stop(self):
+        text = (HERE / "take_over.py").read_text().replace("Durable[int]", "int").replace("self.persist()", "pass")
+        (self.folder / "take_over.py").write_text(text)
+        source = "--source take_over.py"
+        self.result(1, f"up --time-limit 1 {source}", {"protocol": "take_over", "n": 3, "t": 1})
+        first, second = (self.start_node(source, number, "own") for number in (0, 1))
+        first.terminate()
+        first.wait()
+        for node in (self.start_node(source, 0, "own"), second):
+            node.terminate()
+            node.wait()
+        self.result(1, f"replay own/node-*.trace.jsonl {source} --out again")
+        self.assertEqual(self.verdicts["one_leader"], "violated")
 
     def test_a_failing_handler_is_a_violation(self):
         text = (HERE / "counter_log.py").read_text()
