@@ -6,8 +6,8 @@
 
 namespace parley::cli {
 
-// Judges the safety violations of `result` again, with those crashes. One that disappears is unknown if the time of a
-// crash is.
+// Judges the safety properties of `result` again, with those crashes. A verdict is unknown if it depends on when a node
+// was killed.
 void judge_ended_nodes(const Experiment& experiment, const FoundTrace& found, VerbResult& result);
 
 }  // namespace parley::cli

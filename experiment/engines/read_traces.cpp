@@ -111,8 +111,8 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
                                  tcp::merge_traces(traces).unsent));
   tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
   merged.trace.violation = std::move(first.violation);
-  std::vector<NodeEnd> ends;
-  if (!merged.trace.dates_crashes && std::ranges::all_of(traces, is_of_one_process)) ends = take_ends(merged.trace);
+  const bool is_unwatched = !merged.trace.dates_crashes && std::ranges::all_of(traces, is_of_one_process);
+  std::vector<NodeEnd> ends = is_unwatched ? take_ends(merged.trace) : std::vector<NodeEnd>();
   const ProtocolEntry& entry = find_protocol(experiment_of(merged.trace, files.front()));
   if (const auto failed = std::ranges::find_if(traces, [](const auto& one) { return one.failure.has_value(); });
       failed != traces.end()) {
@@ -122,7 +122,7 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
     if (merged.trace.violation.empty()) world::set_violation(merged.trace, kHandlersReturn.name, entry.properties);
   }
   count_forgetful(entry, merged.trace);
-  return {std::move(merged.trace), merged.unsent, std::move(ends)};
+  return {std::move(merged.trace), merged.unsent, std::move(ends), is_unwatched};
 }
 
 Experiment experiment_of(const world::Trace& trace, const std::filesystem::path& file) try {

@@ -22,6 +22,7 @@ struct FoundTrace {
   world::Trace trace;
   std::uint64_t left_out = 0;  // steps that say nothing, as the trace of another node ends before
   std::vector<NodeEnd> ends = {};  // in order of time; only those after which other nodes take steps
+  bool is_unwatched = false;       // the files are those of single nodes, and no launcher has dated their crashes
 };
 
 // Several files are those that the nodes of one cluster left, a file a node, and become one trace. Throws InputError:

@@ -218,14 +218,15 @@ class Verdicts(RealCase):
         (self.folder / "take_over.py").write_text(text)
         source = "--source take_over.py"
         self.result(1, f"up --time-limit 1 {source}", {"protocol": "take_over", "n": 3, "t": 1})
-        first, second = (self.start_node(source, number, "own") for number in (0, 1))
-        first.terminate()
-        first.wait()
-        for node in (self.start_node(source, 0, "own"), second):
-            node.terminate()
-            node.wait()
-        self.result(1, f"replay own/node-*.trace.jsonl {source} --out again")
-        self.assertEqual(self.verdicts["one_leader"], "violated")
+        for status, verdict, end in ((1, "violated", signal.SIGTERM), (3, "unknown", signal.SIGKILL)):
+            first, second = (self.start_node(source, number, verdict) for number in (0, 1))
+            first.send_signal(end)
+            first.wait()
+            for node in (self.start_node(source, 0, verdict), second):
+                node.terminate()
+                node.wait()
+            self.result(status, f"replay {verdict}/node-*.trace.jsonl {source} --out again")
+            self.assertEqual(self.verdicts["one_leader"], verdict)
 
     def test_a_failing_handler_is_a_violation(self):
         text = (HERE / "counter_log.py").read_text()
