@@ -87,6 +87,7 @@ void mine(const Config& config, Chain& chain, Context<Protocol>& context) {
   if (chain.next.height == chain.deadline) return pay_out(config, chain, context);
   report_closes(config, chain.next, context);
   context.multicast(chain.open, chain.next);
+  if (chain.deadline && !config.timely) context.multicast(chain.open, Shutdown{});  // a node may have missed it
   chain.next = {chain.next.height + 1};
   context.set_timer(Due::kBlock, Ticks{config.block_ticks});
 }

@@ -105,7 +105,7 @@ Protocol::Problem Protocol::problem(const Config& config, const ProcessSet& corr
   funds.correct = correct;
   funds.correct.erase(chain_of(config));
   funds.payments = {funds.correct, config.timely};
-  if (config.timely && config.charges_refused) funds.upfront_in_transit = 0;
+  if (config.timely && config.charges_refused) funds.upfront_due = PerProcess<Msat>(config.n);
   funds.load_ticks = lightning_network::load_ticks(config);
   if (!config.jam.routes.empty()) funds.victim = config.jam.victim;
   funds.owed = PerProcess<Msat>(config.n);

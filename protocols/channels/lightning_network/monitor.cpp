@@ -49,12 +49,19 @@ void check_end(RoutedFunds& funds, ProcessId payer, const Ended& end) {
     blame(" with " + amounts(end.delivered, end.fees) + ", but has paid " + amounts(parts.delivered, parts.fees));
 }
 
+// Its due is below 0 if it has kept or passed on what a faulty peer has offered.
+Msat upfront_forgone(const RoutedFunds& funds, ProcessId node) {
+  const Msat due = funds.upfront_due ? (*funds.upfront_due)[node] : 0;
+  return static_cast<std::int64_t>(due) > 0 ? due : 0;
+}
+
 void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   Msat sum = 0;
   for (const Msat payout : payouts) sum += payout;
   if (funds.is_settled || sum != funds.deposits) funds.violations.insert(RoutedFunds::kConservation);
   bool has_loss = false;
   funds.correct.for_each([&](ProcessId node) {
+    funds.owed[node] += upfront_forgone(funds, node);
     // A node that has spent an overpayment is owed less than nothing.
     const auto loss = static_cast<std::int64_t>(funds.owed[node] - payouts[node]);
     if (loss <= 0) return;
@@ -67,9 +74,6 @@ void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   // A loss, for example of a paused router, has its own name, and it unbalances the books without destroying money.
   if (!has_loss && (funds.has_wrong_books || (is_faultless(funds) && funds.in_transit != 0)))
     funds.violations.insert(RoutedFunds::kConservation);
-  if (!has_loss && is_faultless(funds) && funds.upfront_in_transit.value_or(0) != 0)
-    blame_books(funds, "the upfront fees that payers spend and those that routers get differ by " +
-                           std::to_string(static_cast<std::int64_t>(funds.upfront_in_transit.value_or(0))) + " msat");
   funds.is_settled = true;
 }
 
@@ -81,62 +85,68 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
     in_transit -= amount;
     has_payment = true;
   };
-  const auto move_upfront = [&](Msat spent, Msat received) {
-    if (upfront_in_transit) *upfront_in_transit += spent - received;
+  const auto account_for_upfront = [&](Msat fee) {
+    if (upfront_due) (*upfront_due)[who] -= fee;
   };
-  std::visit(
-      Overloaded{[&](const problems::InvoiceIssued& event) {
-                   payments.note(who, event);
-                   if (payments.is_timely && correct.contains(event.payer)) unstarted.insert(event.invoice.number);
-                 },
-                 [&](const Started& start) {
-                   ++totals.started;
-                   unstarted.erase(start.payment);
-                   open.emplace(start.payment, OpenPayment{who});
-                 },
-                 [&](const problems::InvoicePaid& part) {
-                   count_part(*this, who, part);
-                   payments.note(who, part);
-                 },
-                 [&](const Ended& payment) {
-                   check_end(*this, who, payment);
-                   count_payment(totals, payment);
-                   owed[who] -= payment.delivered + payment.fees + payment.upfront;
-                   in_transit += payment.delivered + payment.fees;
-                   move_upfront(payment.upfront, 0);
-                   has_payment = has_payment || payment.delivered > 0;
-                 },
-                 [&](const Collected& income) { credit(income.amount); },
-                 [&](const Forwarded& income) {
-                   credit(income.fee);
-                   if (who == victim) totals.victim_income += income.fee;
-                 },
-                 [&](const KeptUpfront& income) {
-                   owed[who] += income.fee;
-                   move_upfront(0, income.fee);
-                   if (who == victim) totals.victim_income += income.fee;
-                 },
-                 [&](const LapsedUpfront& lapsed) { move_upfront(0, have_closed.contains(who) ? lapsed.fee : 0); },
-                 [&](const JamCost& cost) {
-                   move_upfront(cost.upfront, 0);
-                   jam = cost;
-                   owed[who] -= cost.upfront;
-                 },
-                 [&](const Closed& books) {
-                   if (!is_faultless(*this)) return;
-                   if (upfront_in_transit) have_closed.insert(who);
-                   // A router keeps what it was offered beyond its advertised fee.
-                   const auto surplus = static_cast<std::int64_t>(books.funds - owed[who]);
-                   if (surplus < 0) has_wrong_books = true;
-                   in_transit -= books.funds - owed[who];
-                 },
-                 [&](const PaidOut& chain) {
-                   check_payouts(*this, chain.payouts);
-                   payments.note(who, problems::AllSettled{});
-                 },
-                 [](const PaymentRow&) {}, [](const NodeRow&) {},
-                 [&](const auto& routed) { payments.note(who, routed); }},
-      output);
+  std::visit(Overloaded{[&](const problems::InvoiceIssued& event) {
+                          payments.note(who, event);
+                          if (payments.is_timely && correct.contains(event.payer))
+                            unstarted.insert(event.invoice.number);
+                        },
+                        [&](const Started& start) {
+                          ++totals.started;
+                          unstarted.erase(start.payment);
+                          open.emplace(start.payment, OpenPayment{who});
+                        },
+                        [&](const problems::InvoicePaid& part) {
+                          count_part(*this, who, part);
+                          payments.note(who, part);
+                        },
+                        [&](const Ended& payment) {
+                          check_end(*this, who, payment);
+                          count_payment(totals, payment);
+                          owed[who] -= payment.delivered + payment.fees + payment.upfront;
+                          in_transit += payment.delivered + payment.fees;
+                          has_payment = has_payment || payment.delivered > 0;
+                        },
+                        [&](const Collected& income) { credit(income.amount); },
+                        [&](const Forwarded& income) {
+                          credit(income.fee);
+                          if (who == victim) totals.victim_income += income.fee;
+                        },
+                        [&](const KeptUpfront& income) {
+                          owed[who] += income.fee;
+                          account_for_upfront(income.fee);
+                          if (who == victim) totals.victim_income += income.fee;
+                        },
+                        [&](const LapsedUpfront& lapsed) {
+                          // A faulty peer may name any fee.
+                          if (have_closed.contains(who))
+                            account_for_upfront(std::min(lapsed.fee, upfront_forgone(*this, who)));
+                        },
+                        [&](const OfferedUpfront& offer) {
+                          if (upfront_due) (*upfront_due)[offer.peer] += offer.fee;
+                          if (offer.is_passed_on) account_for_upfront(offer.fee);
+                        },
+                        [&](const JamCost& cost) {
+                          jam = cost;
+                          owed[who] -= cost.upfront;
+                        },
+                        [&](const Closed& books) {
+                          if (upfront_due) have_closed.insert(who);
+                          if (!is_faultless(*this)) return;
+                          // A router keeps what it was offered beyond its advertised fee.
+                          const auto surplus = static_cast<std::int64_t>(books.funds - owed[who]);
+                          if (surplus < 0) has_wrong_books = true;
+                          in_transit -= books.funds - owed[who];
+                        },
+                        [&](const PaidOut& chain) {
+                          check_payouts(*this, chain.payouts);
+                          payments.note(who, problems::AllSettled{});
+                        },
+                        [](const PaymentRow&) {}, [](const NodeRow&) {},
+                        [&](const auto& routed) { payments.note(who, routed); }},
+             output);
 }
 
 // Only payments that succeed have a latency.

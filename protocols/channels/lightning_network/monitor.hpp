@@ -31,6 +31,12 @@ struct Forwarded {
 struct KeptUpfront {
   Msat fee = 0;
 };
+// For the peer and the routers behind it.
+struct OfferedUpfront {
+  ProcessId peer;
+  Msat fee = 0;
+  bool is_passed_on = false;  // out of what this node was offered
+};
 // Of an offer that came after its receiver had closed. The offerer gets it back from the chain.
 struct LapsedUpfront {
   Msat fee = 0;
@@ -49,10 +55,10 @@ struct PaidOut {
 };
 // lightning_routed stores reports on disk, so an alternative keeps its index.
 template <class... More>
-using OutputWith =
-    std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut, problems::InvoicePaid,
-                 problems::InvoiceIncome, problems::RelayEnded, problems::ForcedClose, problems::NoTimeToWait,
-                 PaymentRow, NodeRow, More..., problems::ClosedOnChain, problems::InvoiceIssued, LapsedUpfront>;
+using OutputWith = std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut,
+                                problems::InvoicePaid, problems::InvoiceIncome, problems::RelayEnded,
+                                problems::ForcedClose, problems::NoTimeToWait, PaymentRow, NodeRow, More...,
+                                problems::ClosedOnChain, problems::InvoiceIssued, LapsedUpfront, OfferedUpfront>;
 using Output = OutputWith<>;
 
 struct RoutedFunds {
@@ -92,7 +98,8 @@ struct RoutedFunds {
   PerProcess<Msat> owed;  // modulo 2^64
   Msat deposits = 0;
   Msat in_transit = 0;  // spent by payers, minus what payees and routers got
-  std::optional<Msat> upfront_in_transit;  // the same for upfront fees, unless an offer may be lost
+  // What correct peers have offered each node, minus what it has kept or passed on. None if an offer may be lost.
+  std::optional<PerProcess<Msat>> upfront_due;
   ProcessSet have_closed;
   Totals totals;
   JamCost jam;

@@ -123,9 +123,8 @@ std::optional<ConfigProblem> Protocol::validate(const Config& config) {
 }
 
 Protocol::Problem Protocol::problem(const Config& config, const ProcessSet& correct) {
-  network::RoutedFunds funds = network::Protocol::problem(config, correct);
-  funds.upfront_in_transit.reset();  // an offer that no commitment has when its channel closes pays none
-  return {std::move(funds), config.commitments.max_dust, PerProcess<std::uint64_t>(process_count(config))};
+  return {network::Protocol::problem(config, correct), config.commitments.max_dust,
+          PerProcess<std::uint64_t>(process_count(config))};
 }
 
 static_assert(Process<Protocol>);

@@ -15,6 +15,7 @@ void note(CommittedFunds& monitor, ProcessId who, const PeerRejected& rejection)
 
 // A node bounds the dust only in commitments that are not revoked.
 void note(CommittedFunds& monitor, ProcessId who, const DustBurnt& dust) {
+  if (!monitor.dust_allowed.emplace(who, dust.channel).second) return;
   monitor.funds.owed[who] -= dust.is_revoked ? dust.amount : std::min(dust.amount, monitor.max_dust);
 }
 
@@ -44,7 +45,7 @@ void note(CommittedFunds& monitor, ProcessId /*who*/, const Reckoning& end) {
 // Faulty nodes that do not lie are observed too, but nothing is owed to them or expected of them.
 template <class T>
 void count_report(CommittedFunds& monitor, ProcessId who, const T& report) {
-  if constexpr (!kIsRow<T>) {
+  if constexpr (!kIsIgnored<T>) {
     if constexpr (kIsRepeated<T>) ++monitor.reports[who];
     const bool is_chain = who.value == monitor.funds.owed.size();
     if (is_chain || monitor.funds.correct.contains(who)) note(monitor, who, report);

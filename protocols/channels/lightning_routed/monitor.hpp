@@ -13,6 +13,7 @@ struct PeerRejected {
 struct DustBurnt {
   Msat amount = 0;
   bool is_revoked = false;  // it was in a commitment that the peer had revoked
+  std::uint32_t channel = 0;
 };
 // It got more than offline_blocks blocks in a row and answered none, so no outage explains its absence.
 struct IgnoredBlocks {};
@@ -40,14 +41,16 @@ struct LastReports {
 };
 using Output = Extended<Report, LastReports>::Type;
 
-// Rows are for tables alone.
+// Rows are for tables alone. And an offer pays no upfront fee if its channel closes before a commitment has it.
 template <class T>
-inline constexpr bool kIsRow = std::is_same_v<T, network::PaymentRow> || std::is_same_v<T, network::NodeRow>;
+inline constexpr bool kIsIgnored =
+    std::is_same_v<T, network::PaymentRow> || std::is_same_v<T, network::NodeRow> ||
+    std::is_same_v<T, network::OfferedUpfront> || std::is_same_v<T, network::LapsedUpfront>;
 // Whether a report belongs in LastReports. A crash loses nothing with the two that only the chain makes: the node
 // submits its close again, and an invoice that was not reported was not sent either.
 template <class T>
 inline constexpr bool kIsRepeated =
-    !kIsRow<T> && !std::is_same_v<T, problems::ClosedOnChain> && !std::is_same_v<T, problems::InvoiceIssued>;
+    !kIsIgnored<T> && !std::is_same_v<T, problems::ClosedOnChain> && !std::is_same_v<T, problems::InvoiceIssued>;
 
 struct CommittedFunds {
   using Funds = network::RoutedFunds;
@@ -67,6 +70,7 @@ struct CommittedFunds {
   std::uint32_t absentees = 0;            // among the correct nodes
   Msat burnt_dust = 0;
   ProcessSet inexcusable = {};  // they have ignored blocks that reached them
+  std::set<std::pair<ProcessId, std::uint32_t>> dust_allowed = {};  // by node and channel
 
   void observe(ProcessId who, const Output& output);
   PropertySet broken() const { return funds.broken() | PropertySet::of_if(!reasons.empty(), kCooperation); }

@@ -24,7 +24,8 @@ std::vector<HtlcId> ids_on(ArcId arc, const Htlcs& htlcs) {
 void on_published(const Link& link, const Ledger& ledger) {
   link.channel.is_published = true;
   stop_using(link);
-  if (ledger.dust > 0) link.step.reports.emplace_back(DustBurnt{ledger.dust, is_revoked(link, ledger)});
+  if (ledger.dust > 0)
+    link.step.reports.emplace_back(DustBurnt{ledger.dust, is_revoked(link, ledger), channel_of(link.arc)});
 }
 
 // An offer without an output has timed out, was punished, was dust, or is not in that commitment. One whose preimage

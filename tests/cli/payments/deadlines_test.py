@@ -113,6 +113,13 @@ class Deadlines(PaymentCase):
         one_way_each = [channel(0, 1, 0), channel(1, 0, 0)]
         self.assertEqual(self.simulate(top, channels=one_way_each, schedule=load)["forced_closes"], 2)
 
+    def test_a_node_that_joins_after_the_load_closes_its_channels(self):
+        top = {"joins": [{"process": 1, "at_tick": 200}], "network": {"scheduler": "events", "latency": 150}}
+        run = {"channels": [channel(0, 1)], "schedule": [payment(0, 1, 99)], "patience_ticks": 10, "block_ticks": 1000}
+        self.experiment(top, **run)
+        self.assertNotIn("violated", self.parley((0, 3), "simulate e.json").values())
+        self.assertEqual(len(self.sent("Close")), 2)
+
     def test_restarts_are_refused(self):
         for top, place in (
             ({"faults": {"crashes": [{"process": 1, "at_tick": 5, "restart_at_tick": 9}]}}, "/faults/crashes/0"),

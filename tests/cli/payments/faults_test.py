@@ -181,11 +181,14 @@ class Faults(PaymentCase):
         """With one slot, the next offer may overtake the message that frees it."""
         top = {"network": {"scheduler": "events", "latency": {"type": "uniform", "min": 1, "max": 40}}}
         schedule = [payment(0, 2, 9, 10 * at) for at in range(100)]
-        self.experiment(top, channels=[channel(0, 1, slots=1), channel(1, 2)], upfront_percent=50, schedule=schedule)
-        self.edited("", 0, "simulate e.json")
-        for name in ("free", "lax"):
-            self.assertEqual(self.edited(name, 1, "simulate e.json")["conservation"], "violated")
-            self.assertIn("the upfront fees that payers spend and those that routers get differ", self.said)
+        run = {"channels": [channel(0, 1, slots=1), channel(1, 2), channel(2, 3)], "upfront_percent": 50}
+        bystander = {"t": 1, "faults": {"byzantine": [{"process": 3, "strategies": [{"type": "mute"}]}]}}
+        for faults in ({}, bystander):
+            self.experiment(top | faults, **run, schedule=schedule)
+            self.edited("", 0, "simulate e.json")
+            for name in ("free", "lax"):
+                self.assertEqual(self.edited(name, 1, "simulate e.json")["no_honest_loss"], "violated")
+                self.assertIn("p1 loses", self.said)
 
     def check_second_payment(self) -> None:
         """The cheaper route has no funds, so the payment takes two attempts."""

@@ -25,6 +25,17 @@ TEST(RoutedMonitor, AnAbsenceExcusesOnlyThePaymentsOfThatNode) {
   EXPECT_TRUE(misses_an_end(ProcessId{1}, ProcessId{2}));
 }
 
+TEST(RoutedMonitor, AllowsDustOnceForEachChannel) {
+  CommittedFunds monitor;
+  monitor.funds.correct = ProcessSet::first(kNodes);
+  monitor.funds.owed = PerProcess<Msat>(kNodes);
+  monitor.funds.owed[ProcessId{0}] = 100;
+  monitor.reports = PerProcess<std::uint64_t>(kNodes + 1);
+  monitor.max_dust = 10;
+  for (const std::uint32_t channel : {0U, 0U, 1U}) monitor.observe(ProcessId{0}, DustBurnt{15, false, channel});
+  EXPECT_EQ(monitor.funds.owed[ProcessId{0}], 80U);
+}
+
 TEST(RoutedMonitor, ALatePreimageExcusesOnlyACloseWhileItsHtlcIsOpen) {
   const auto is_excused = [](const problems::ForcedClose& close) {
     problems::RoutedPayments monitor{ProcessSet::first(kNodes)};
