@@ -53,6 +53,7 @@ void take_upfront(const Step& step, const Signed<Htlc>& offer) {
   const Htlc& htlc = offer.statement();
   step.receiving(htlc.id.arc).balance += htlc.upfront;
   if (htlc.upfront > 0) step.node.evidence.prepaid.push_back(offer);
+  if (htlc.upfront > 0) step.context.emit(ReceivedUpfront{offer.signer(), htlc.upfront});
 }
 
 // The offerer has paid the upfront fee, whatever the outcome. A node takes it if it can still claim it.
@@ -64,7 +65,7 @@ void refuse(const Step& step, const Add& add, Reason reason) {
     step.context.emit(KeptUpfront{htlc.upfront});
     step.tally(&NodeRow::upfront_income, htlc.upfront);
   }
-  if (htlc.upfront > 0 && !can_claim) step.context.emit(LapsedUpfront{htlc.upfront});
+  if (htlc.upfront > 0 && !can_claim) step.context.emit(ReceivedUpfront{add.htlc.signer(), htlc.upfront, true});
   if (!add.onward.empty()) step.tally(&NodeRow::failed);
   step.context.send(add.htlc.signer(), Fail{step.context.sign(Release{htlc.id}), {htlc.id.arc, reason}});
 }
@@ -240,7 +241,7 @@ void offer(const Step& step, const Invoice& hash, const Route& route, std::optio
   end.balance -= hop.amount + hop.upfront;
   ++end.outgoing.count;
   end.outgoing.amount += hop.amount;
-  if (hop.upfront > 0) step.context.emit(OfferedUpfront{step.graph.head(hop.arc), hop.upfront, upstream.has_value()});
+  if (hop.upfront > 0) step.context.emit(OfferedUpfront{step.graph.head(hop.arc), hop.upfront});
   step.node.offered.emplace(htlc.id, Offered{htlc, upstream, upstream ? Route() : route});
   step.context.send(step.graph.head(hop.arc),
                     Add{step.context.sign(htlc), Route(route.begin() + 1, route.end()), is_endorsed});

@@ -49,10 +49,18 @@ void check_end(RoutedFunds& funds, ProcessId payer, const Ended& end) {
     blame(" with " + amounts(end.delivered, end.fees) + ", but has paid " + amounts(parts.delivered, parts.fees));
 }
 
-// Its due is below 0 if it has kept or passed on what a faulty peer has offered.
-Msat upfront_forgone(const RoutedFunds& funds, ProcessId node) {
-  const Msat due = funds.upfront_due ? (*funds.upfront_due)[node] : 0;
-  return static_cast<std::int64_t>(due) > 0 ? due : 0;
+void count_received(RoutedFunds& funds, ProcessId node, const ReceivedUpfront& offer) {
+  if (!funds.upfront_due || !funds.correct.contains(offer.peer)) return;
+  if (!offer.has_lapsed || funds.have_closed.contains(node)) (*funds.upfront_due)[node] -= offer.fee;
+}
+
+void check_books(RoutedFunds& funds, ProcessId node, const Closed& books) {
+  if (funds.upfront_due) funds.have_closed.insert(node);
+  if (!is_faultless(funds)) return;
+  // A router keeps what it was offered beyond its advertised fee.
+  const auto surplus = static_cast<std::int64_t>(books.funds - funds.owed[node]);
+  if (surplus < 0) funds.has_wrong_books = true;
+  funds.in_transit -= books.funds - funds.owed[node];
 }
 
 void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
@@ -61,7 +69,7 @@ void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   if (funds.is_settled || sum != funds.deposits) funds.violations.insert(RoutedFunds::kConservation);
   bool has_loss = false;
   funds.correct.for_each([&](ProcessId node) {
-    funds.owed[node] += upfront_forgone(funds, node);
+    if (funds.upfront_due) funds.owed[node] += (*funds.upfront_due)[node];
     // A node that has spent an overpayment is owed less than nothing.
     const auto loss = static_cast<std::int64_t>(funds.owed[node] - payouts[node]);
     if (loss <= 0) return;
@@ -84,9 +92,6 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
     owed[who] += amount;
     in_transit -= amount;
     has_payment = true;
-  };
-  const auto account_for_upfront = [&](Msat fee) {
-    if (upfront_due) (*upfront_due)[who] -= fee;
   };
   std::visit(Overloaded{[&](const problems::InvoiceIssued& event) {
                           payments.note(who, event);
@@ -116,30 +121,17 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                         },
                         [&](const KeptUpfront& income) {
                           owed[who] += income.fee;
-                          account_for_upfront(income.fee);
                           if (who == victim) totals.victim_income += income.fee;
-                        },
-                        [&](const LapsedUpfront& lapsed) {
-                          // A faulty peer may name any fee.
-                          if (have_closed.contains(who))
-                            account_for_upfront(std::min(lapsed.fee, upfront_forgone(*this, who)));
                         },
                         [&](const OfferedUpfront& offer) {
                           if (upfront_due) (*upfront_due)[offer.peer] += offer.fee;
-                          if (offer.is_passed_on) account_for_upfront(offer.fee);
                         },
+                        [&](const ReceivedUpfront& offer) { count_received(*this, who, offer); },
                         [&](const JamCost& cost) {
                           jam = cost;
                           owed[who] -= cost.upfront;
                         },
-                        [&](const Closed& books) {
-                          if (upfront_due) have_closed.insert(who);
-                          if (!is_faultless(*this)) return;
-                          // A router keeps what it was offered beyond its advertised fee.
-                          const auto surplus = static_cast<std::int64_t>(books.funds - owed[who]);
-                          if (surplus < 0) has_wrong_books = true;
-                          in_transit -= books.funds - owed[who];
-                        },
+                        [&](const Closed& books) { check_books(*this, who, books); },
                         [&](const PaidOut& chain) {
                           check_payouts(*this, chain.payouts);
                           payments.note(who, problems::AllSettled{});

@@ -31,15 +31,15 @@ struct Forwarded {
 struct KeptUpfront {
   Msat fee = 0;
 };
-// For the peer and the routers behind it.
+// The whole upfront fee of an offer, for the peer and the routers behind it. Both ends report it.
 struct OfferedUpfront {
   ProcessId peer;
   Msat fee = 0;
-  bool is_passed_on = false;  // out of what this node was offered
 };
-// Of an offer that came after its receiver had closed. The offerer gets it back from the chain.
-struct LapsedUpfront {
+struct ReceivedUpfront {
+  ProcessId peer;
   Msat fee = 0;
+  bool has_lapsed = false;  // it came after this node had closed, so the chain gives it back to the peer
 };
 struct JamCost {
   Msat upfront = 0;
@@ -58,7 +58,7 @@ template <class... More>
 using OutputWith = std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut,
                                 problems::InvoicePaid, problems::InvoiceIncome, problems::RelayEnded,
                                 problems::ForcedClose, problems::NoTimeToWait, PaymentRow, NodeRow, More...,
-                                problems::ClosedOnChain, problems::InvoiceIssued, LapsedUpfront, OfferedUpfront>;
+                                problems::ClosedOnChain, problems::InvoiceIssued, OfferedUpfront, ReceivedUpfront>;
 using Output = OutputWith<>;
 
 struct RoutedFunds {
@@ -66,7 +66,8 @@ struct RoutedFunds {
   using Routed = problems::RoutedPayments;
   static constexpr std::array kProperties{
       PropertyInfo{"conservation", PropertyKind::kAlways,
-                   "the chain pays out the deposits, and a payment ends once, with what it has paid; without faults, payers spend what payees "
+                   "the chain pays out the deposits, and a payment ends once, with what it has paid; "
+                   "without faults, payers spend what payees "
                    "and routers get",
                    "a settlement"},
       PropertyInfo{"no_honest_loss", PropertyKind::kAlways,
@@ -98,7 +99,7 @@ struct RoutedFunds {
   PerProcess<Msat> owed;  // modulo 2^64
   Msat deposits = 0;
   Msat in_transit = 0;  // spent by payers, minus what payees and routers got
-  // What correct peers have offered each node, minus what it has kept or passed on. None if an offer may be lost.
+  // What correct peers have offered each node, minus what it has taken. None if an offer may be lost.
   std::optional<PerProcess<Msat>> upfront_due;
   ProcessSet have_closed;
   Totals totals;

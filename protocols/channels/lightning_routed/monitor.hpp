@@ -45,7 +45,7 @@ using Output = Extended<Report, LastReports>::Type;
 template <class T>
 inline constexpr bool kIsIgnored =
     std::is_same_v<T, network::PaymentRow> || std::is_same_v<T, network::NodeRow> ||
-    std::is_same_v<T, network::OfferedUpfront> || std::is_same_v<T, network::LapsedUpfront>;
+    std::is_same_v<T, network::OfferedUpfront> || std::is_same_v<T, network::ReceivedUpfront>;
 // Whether a report belongs in LastReports. A crash loses nothing with the two that only the chain makes: the node
 // submits its close again, and an invoice that was not reported was not sent either.
 template <class T>

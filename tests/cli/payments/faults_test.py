@@ -181,9 +181,12 @@ class Faults(PaymentCase):
         """With one slot, the next offer may overtake the message that frees it."""
         top = {"network": {"scheduler": "events", "latency": {"type": "uniform", "min": 1, "max": 40}}}
         schedule = [payment(0, 2, 9, 10 * at) for at in range(100)]
-        run = {"channels": [channel(0, 1, slots=1), channel(1, 2), channel(2, 3)], "upfront_percent": 50}
-        bystander = {"t": 1, "faults": {"byzantine": [{"process": 3, "strategies": [{"type": "mute"}]}]}}
-        for faults in ({}, bystander):
+        run = {"channels": [channel(0, 1, slots=1), channel(1, 2), channel(3, 1)], "upfront_percent": 50}
+        # What p1 takes from the faulty p3 must not make up for what it forgoes from p0.
+        schedule += [payment(3, 2, 9, 200 * at) for at in range(100)]
+        schedule.sort(key=lambda one: one["tick"])
+        dormant = {"process": 3, "from_tick": 10**9, "strategies": [{"type": "mute"}]}
+        for faults in ({}, {"t": 1, "faults": {"byzantine": [dormant]}}):
             self.experiment(top | faults, **run, schedule=schedule)
             self.edited("", 0, "simulate e.json")
             for name in ("free", "lax"):
