@@ -69,7 +69,9 @@ void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   if (funds.is_settled || sum != funds.deposits) funds.violations.insert(RoutedFunds::kConservation);
   bool has_loss = false;
   funds.correct.for_each([&](ProcessId node) {
-    if (funds.upfront_due) funds.owed[node] += (*funds.upfront_due)[node];
+    // Below 0 it has booked a fee twice, which must show as a loss.
+    if (funds.upfront_due && static_cast<std::int64_t>((*funds.upfront_due)[node]) > 0)
+      funds.owed[node] += (*funds.upfront_due)[node];
     // A node that has spent an overpayment is owed less than nothing.
     const auto loss = static_cast<std::int64_t>(funds.owed[node] - payouts[node]);
     if (loss <= 0) return;

@@ -71,7 +71,14 @@ SLOW = Edit(
     """if (in == nullptr) return;
        if (BUG) return void(step.node.accepted.at(*offered.upstream).preimage = preimage);""",
 )
+DOUBLE = Edit(
+    "channel.cpp",
+    "    step.context.emit(KeptUpfront{htlc.upfront});",
+    """if (BUG) take_upfront(step, add.htlc), step.context.emit(KeptUpfront{htlc.upfront});
+       step.context.emit(KeptUpfront{htlc.upfront});""",
+)
 OTHERS = {
+    "double": DOUBLE,
     "lax": LAX,
     "slow": SLOW,
     "early": EARLY,
@@ -189,7 +196,7 @@ class Faults(PaymentCase):
         for faults in ({}, {"t": 1, "faults": {"byzantine": [dormant]}}):
             self.experiment(top | faults, **run, schedule=schedule)
             self.edited("", 0, "simulate e.json")
-            for name in ("free", "lax"):
+            for name in ("free", "lax", "double"):
                 self.assertEqual(self.edited(name, 1, "simulate e.json")["no_honest_loss"], "violated")
                 self.assertIn("p1 loses", self.said)
 
