@@ -241,7 +241,7 @@ void offer(const Step& step, const Invoice& hash, const Route& route, std::optio
   end.balance -= hop.amount + hop.upfront;
   ++end.outgoing.count;
   end.outgoing.amount += hop.amount;
-  if (hop.upfront > 0) step.context.emit(OfferedUpfront{step.graph.head(hop.arc), hop.upfront});
+  if (hop.upfront > 0) step.context.emit(OfferedUpfront{step.graph.head(hop.arc), hop.upfront, upstream.has_value()});
   step.node.offered.emplace(htlc.id, Offered{htlc, upstream, upstream ? Route() : route});
   step.context.send(step.graph.head(hop.arc),
                     Add{step.context.sign(htlc), Route(route.begin() + 1, route.end()), is_endorsed});

@@ -49,9 +49,18 @@ void check_end(RoutedFunds& funds, ProcessId payer, const Ended& end) {
     blame(" with " + amounts(end.delivered, end.fees) + ", but has paid " + amounts(parts.delivered, parts.fees));
 }
 
+void count_offered(RoutedFunds& funds, ProcessId node, const OfferedUpfront& offer) {
+  if (!funds.upfront_due) return;
+  (*funds.upfront_due)[offer.peer] += offer.fee;
+  if (offer.is_passed_on) (*funds.upfront_due)[node] -= offer.fee;
+}
+
+// A correct peer has reported its offer itself.
 void count_received(RoutedFunds& funds, ProcessId node, const ReceivedUpfront& offer) {
-  if (!funds.upfront_due || !funds.correct.contains(offer.peer)) return;
-  if (!offer.has_lapsed || funds.have_closed.contains(node)) (*funds.upfront_due)[node] -= offer.fee;
+  if (!funds.upfront_due) return;
+  const bool is_reported = funds.correct.contains(offer.peer);
+  if (!is_reported && !offer.has_lapsed) (*funds.upfront_due)[node] += offer.fee;
+  if (is_reported && offer.has_lapsed && funds.have_closed.contains(node)) (*funds.upfront_due)[node] -= offer.fee;
 }
 
 void check_books(RoutedFunds& funds, ProcessId node, const Closed& books) {
@@ -122,12 +131,11 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                           if (who == victim) totals.victim_income += income.fee;
                         },
                         [&](const KeptUpfront& income) {
+                          if (upfront_due) (*upfront_due)[who] -= income.fee;
                           owed[who] += income.fee;
                           if (who == victim) totals.victim_income += income.fee;
                         },
-                        [&](const OfferedUpfront& offer) {
-                          if (upfront_due) (*upfront_due)[offer.peer] += offer.fee;
-                        },
+                        [&](const OfferedUpfront& offer) { count_offered(*this, who, offer); },
                         [&](const ReceivedUpfront& offer) { count_received(*this, who, offer); },
                         [&](const JamCost& cost) {
                           jam = cost;

@@ -35,6 +35,7 @@ struct KeptUpfront {
 struct OfferedUpfront {
   ProcessId peer;
   Msat fee = 0;
+  bool is_passed_on = false;  // out of what this node has received
 };
 struct ReceivedUpfront {
   ProcessId peer;
@@ -99,7 +100,8 @@ struct RoutedFunds {
   PerProcess<Msat> owed;  // modulo 2^64
   Msat deposits = 0;
   Msat in_transit = 0;  // spent by payers, minus what payees and routers got
-  // What correct peers have offered each node, minus what it has taken. None if an offer may be lost.
+  // The upfront fees that a node has got or should have got, and has neither kept nor passed on.
+  // None if an offer may be lost.
   std::optional<PerProcess<Msat>> upfront_due;
   ProcessSet have_closed;
   Totals totals;
