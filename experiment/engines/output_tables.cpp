@@ -9,6 +9,7 @@
 #include "net/sim/simulation.hpp"
 #include "protocols/core/print.hpp"
 #include "protocols/core/reflect/access.hpp"
+#include "support/contain.hpp"
 
 namespace parley::cli {
 namespace {
@@ -72,9 +73,15 @@ void add_output_tables(const Experiment& experiment, const VerbOptions& verb, Ve
   options.max_ticks = experiment.max_ticks;
   options.stop = verb.stop;
   RowCollector rows;
-  if (std::make_unique<sim::Simulation<faults::Mixed<Erased>>>(config, options)->run(rows).ending !=
-      sim::Ending::kStopped)
-    rows.move_to(result.files);
+  auto simulation = std::make_unique<sim::Simulation<faults::Mixed<Erased>>>(config, options);
+  const auto run = [&] {
+    if (simulation->run(rows).ending != sim::Ending::kStopped) rows.move_to(result.files);
+  };
+  // This run goes on after a violation, where a handler may yet fail.
+  if (const std::optional<Failure> failure = contain(run, simulation->progress(), kAnyResources)) {
+    result.lines.push_back("note: there are no tables, because later in the run a handler " + failure->text);
+    discard(simulation, *failure);
+  }
 }
 
 }  // namespace parley::cli

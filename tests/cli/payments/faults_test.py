@@ -51,6 +51,7 @@ AGAIN = Edit(
     "payer.cpp",
     "  step.context.cancel_timer(PatienceOver{number});",
     """if (BUG) step.context.emit(Started{number}), step.context.emit(Ended{number});
+       if (BUG && number > 0) step.node.payments.at(0);
        step.context.cancel_timer(PatienceOver{number});""",
 )
 HOPEFUL = Edit(
@@ -77,7 +78,17 @@ DOUBLE = Edit(
     """if (BUG) take_upfront(step, add.htlc), step.context.emit(KeptUpfront{htlc.upfront});
        step.context.emit(KeptUpfront{htlc.upfront});""",
 )
+REFUND = Edit(
+    "forwarding.cpp",
+    "    fail(step, htlc.id, {add.onward.front().arc, *reason});",
+    """if (BUG && kept > 0) {
+         step.receiving(htlc.id.arc).balance -= std::exchange(kept, 0);
+         step.node.evidence.prepaid.pop_back();
+       }
+       fail(step, htlc.id, {add.onward.front().arc, *reason});""",
+)
 OTHERS = {
+    "refund": REFUND,
     "double": DOUBLE,
     "lax": LAX,
     "slow": SLOW,
@@ -183,6 +194,10 @@ class Faults(PaymentCase):
         for name, reason in (("again", "a second time"), ("hopeful", "with 100 msat and 0 in fees, but has paid 0")):
             self.assertEqual(self.edited(name, 1, "simulate e.json")["conservation"], "violated")
             self.assertIn(f"p0 ends the payment 0 {reason}", self.said)
+        # The run for the tables goes on after the violation, and its second payment throws.
+        self.experiment(channels=run["channels"], schedule=[payment(0, 2, 9), payment(0, 2, 9, 5000)], tables=True)
+        self.assertEqual(self.edited("again", 1, "simulate e.json")["conservation"], "violated")
+        self.assertIn("there are no tables", self.said)
 
     def check_refused_offers(self) -> None:
         """With one slot, the next offer may overtake the message that frees it."""
@@ -199,6 +214,9 @@ class Faults(PaymentCase):
             for name in ("free", "lax", "double"):
                 self.assertEqual(self.edited(name, 1, "simulate e.json")["no_honest_loss"], "violated")
                 self.assertIn("p1 loses", self.said)
+        self.experiment(channels=[channel(0, 1), channel(1, 2, 0)], upfront_percent=50, schedule=[payment(0, 2, 9)])
+        self.assertEqual(self.edited("", 3, "simulate e.json")["no_honest_loss"], "holds")  # nothing is paid
+        self.assertEqual(self.edited("refund", 1, "simulate e.json")["no_honest_loss"], "violated")
 
     def check_second_payment(self) -> None:
         """The cheaper route has no funds, so the payment takes two attempts."""
