@@ -65,7 +65,7 @@ void expect_refused(const std::string& text, int line, const Change& change) {
 
 constexpr Change kHeaders[] = {
     {"VersionMissing", "/parley_trace", "", "parley_trace", "missing"},
-    {"VersionThree", "/parley_trace", "3", "parley_trace", "from 0 to 2"},
+    {"VersionFour", "/parley_trace", "4", "parley_trace", "from 0 to 3"},
     {"VersionZero", "/parley_trace", "0", "parley_trace", "version 1"},
     {"ProtocolMissing", "/protocol", "", "protocol", "missing"},
     {"ProtocolANumber", "/protocol", "4", "protocol", "a string"},
