@@ -14,6 +14,9 @@ VerbResult with_channel_limits(const Experiment& experiment, VerbResult result) 
   world::Scope scope;
   scope.limit("late_answers", may_be_late && !experiment.document.contains("properties"),
               "no_forced_close is not checked, because an answer may come after grace_blocks");
+  const bool may_lose_offers = may_be_late || find_protocol(experiment).has_durable;
+  scope.limit("upfront", may_lose_offers && parameters.value("charges_refused", false),
+              "a node may forgo the upfront fee of an offer that it does not forward");
   if (result.metrics.contains("excused_nodes") && result.metrics.contains("burnt_dust")) {
     scope.limit("excused", result.metrics.at("excused_nodes") > 0,
                 "nodes were offline for too long, so their losses and payments were not judged");

@@ -58,6 +58,11 @@ class Deadlines(PaymentCase):
             self.assertEqual("no_forced_close" in [one["property"] for one in self.result["verdicts"]], is_checked)
             self.assertEqual("no_forced_close is not checked" not in self.said, is_checked)
 
+    def test_a_verdict_says_that_it_has_not_checked_all_upfront_fees(self):
+        for grace, is_checked in ((1, False), (2, True)):
+            self.simulate(channels=[channel(0, 1)], schedule=[payment(0, 1, 99)], grace_blocks=grace, upfront_percent=2)
+            self.assertEqual("may forgo the upfront fee" not in self.said, is_checked)
+
     def test_a_payee_refuses_an_expiry_that_a_block_has_brought_too_near(self):
         top = {"network": {"scheduler": "events", "latency": 10}}
         for tick, attempts in ((BLOCK - 50, 1), (BLOCK - 15, 2)):
