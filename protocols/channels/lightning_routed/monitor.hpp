@@ -69,7 +69,7 @@ struct CommittedFunds {
   std::vector<std::string> reasons = {};  // one, once a correct node has rejected a correct peer
   std::uint32_t absentees = 0;            // among the correct nodes
   Msat burnt_dust = 0;
-  ProcessSet inexcusable = {};  // they have ignored blocks that reached them
+  ProcessSet inexcusable = {};                                      // they have ignored blocks that reached them
   std::set<std::pair<ProcessId, std::uint32_t>> dust_allowed = {};  // by node and channel
 
   void observe(ProcessId who, const Output& output);
