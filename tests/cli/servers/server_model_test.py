@@ -14,6 +14,11 @@ from servers_case import HAS_NAMESPACES, MODES, PARLEY, Case, fault, witness
 
 @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces")
 class Model(Case):
+    def await_witness(self, beside, **keys):
+        """No node serves before its witness watches: in real time on a busy machine, that may outlast any warm-up."""
+        server = f"sh -c 'until test -e watching; do sleep 0.05; done; exec {self.starter['start']}'"
+        self.describe(start=[server, beside], warm_up=1, **keys)
+
     def test_socket_calls_give_the_results_of_real_tcp(self):
         mib = int(os.environ.get("TRANSFER_MIB", "16"))
         self.describe(setup=f"/usr/bin/python3 {{here}}/socket_calls.py 200 {mib}")
@@ -30,7 +35,7 @@ class Model(Case):
             self.assertIn(error, "".join(results[0]))
 
     def test_each_fault_has_its_effect(self):
-        self.describe(witness("faults"), warm_up=1)
+        self.await_witness(witness("faults"))
         silence = {f"n{node} slow {way}" for node in (0, 1) for way in ("tcp", "udp")}
         for kind, seen in (
             ("partition", silence),
@@ -96,7 +101,7 @@ class Model(Case):
 
     @unittest.skipIf([*map(int, os.uname().release.split(".")[:2])] < [6, 6], "tmpfs has no user attributes")
     def test_extended_attributes_survive_a_power_cut(self):
-        self.describe(witness("attributes"))
+        self.await_witness(witness("attributes"))
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("power", wait=1)), {"n0 user.kept b'a\\x00b' b'c'"})
 
@@ -109,7 +114,7 @@ class Model(Case):
         self.assertEqual(self.play(0, "virtual", fault("power", 3, wait=2)), {"n0 ages 0", "n0 ages 0 5", "n0 touched True"})
 
     def test_a_pause_interrupts_the_calls_that_a_stop_signal_does(self):
-        self.describe(witness("interrupted"), warm_up=1)
+        self.await_witness(witness("interrupted"))
         seen = {"n0 EINTR epoll", "n0 EINTR signal", "n0 EINTR timed", "n0 3 partial"}
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("pause", 0.5)), seen)
@@ -149,7 +154,7 @@ class Model(Case):
             self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), {seen})
 
     def test_calls_that_bypass_the_tracer_still_let_others_run(self):
-        self.describe(witness("pipes"))
+        self.await_witness(witness("pipes"))
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("reset", wait=1)), {"n0 read text", "n0 polled"})
 
@@ -159,12 +164,12 @@ class Model(Case):
         self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), seen)
 
     def test_an_action_can_signal_its_server(self):
-        self.describe(witness("reload"), actions={"reload": "sh -c 'kill -HUP $(cat pid)'"}, warm_up=1)
+        self.await_witness(witness("reload"), actions={"reload": "sh -c 'kill -HUP $(cat pid)'"})
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("reload")), {"n0 hangup"})
 
     def test_signalfd(self):
-        self.describe(witness("signalfd"))
+        self.await_witness(witness("signalfd"))
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("reset")), {"n0 signal 14 []"})
 
@@ -172,7 +177,7 @@ class Model(Case):
         port = self.enterContext(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
         text = "a b'; $(c) {host}"
         words = f"{port} {self.folder} {{text}} {{{{id}} {{unless-first:x}} '{{each:{{id}} }}'"
-        self.describe(witness("sandbox", words), variables={"sync": "always", "text": text})
+        self.await_witness(witness("sandbox", words), variables={"sync": "always", "text": text})
         seen = {"n0 connect ECONNREFUSED", "n0 interfaces eth0 lo", "n0 writable False name True"}
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("reset")), {*seen, f"n0 words {[text, '{id}', '1 ']}"})

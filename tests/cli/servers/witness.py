@@ -23,15 +23,19 @@ def say(*words):
 
 
 def repeat(name, step):
-    """Says when a step takes long."""
+    """Says when a step takes long. The steps of "sleep" leave no gap, in which a pause could go unseen."""
 
     def loop():
+        began = time.monotonic()
         while True:
-            began = time.monotonic()
             step()
-            if time.monotonic() - began > 0.8:
+            ended = time.monotonic()
+            if ended - began > 0.8:
                 say("slow", name)
-            time.sleep(0.05 * (name != "sleep"))
+            began = ended
+            if name != "sleep":
+                time.sleep(0.05)
+                began = time.monotonic()
 
     threading.Thread(target=loop, daemon=True).start()
 
@@ -377,4 +381,5 @@ def daemon():
 
 
 globals()[mode]()
+Path("watching").touch()
 time.sleep(1000)
