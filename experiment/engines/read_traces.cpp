@@ -114,9 +114,9 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
   const bool is_unwatched = !merged.trace.dates_crashes && std::ranges::all_of(traces, is_of_one_process);
   std::vector<NodeEnd> ends = is_unwatched ? take_ends(merged.trace) : std::vector<NodeEnd>();
   const ProtocolEntry& entry = find_protocol(experiment_of(merged.trace, files.front()));
-  if (const auto failed = std::ranges::find_if(traces, [](const auto& one) { return one.failure.has_value(); });
-      failed != traces.end()) {
-    merged.trace.failure = std::move(failed->failure);
+  for (world::Trace& trace : traces)
+    if (!merged.trace.failure) merged.trace.failure = std::move(trace.failure);
+  if (merged.trace.failure) {
     merged.unsent = 0;  // the run ends there
     if (!merged.trace.steps.empty()) merged.trace.failure->step.tick = merged.trace.steps.back().tick;
     if (merged.trace.violation.empty()) world::set_violation(merged.trace, kHandlersReturn.name, entry.properties);

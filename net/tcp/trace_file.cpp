@@ -108,16 +108,27 @@ class Merger {
         ++merged.unsent;
         unblock(blocked_.begin()->second);
       }
-      merged.trace.steps.push_back(take(ready_.extract(ready_.begin()).value().second));
+      const std::size_t trace = ready_.extract(ready_.begin()).value().second;
+      if (is_used_up(trace)) {
+        merged.trace.failure = traces_[trace].failure;
+        has_ended_ = true;
+      } else {
+        merged.trace.steps.push_back(take(trace));
+      }
     }
     return merged;
   }
 
  private:
-  const world::TraceStep& head(std::size_t trace) const { return traces_[trace].steps[next_[trace]]; }
+  bool is_used_up(std::size_t trace) const { return next_[trace] == traces_[trace].steps.size(); }
+
+  const world::TraceStep& head(std::size_t trace) const {
+    return is_used_up(trace) ? traces_[trace].failure->step : traces_[trace].steps[next_[trace]];
+  }
 
   void enqueue(std::size_t trace) {
-    if (next_[trace] == traces_[trace].steps.size()) {
+    // A node that was restarted after a failed handler is known up to that failure, whose message must be sent first.
+    if (is_used_up(trace) && !(traces_[trace].ends_early && traces_[trace].failure)) {
       has_ended_ = has_ended_ || traces_[trace].ends_early;
       return;
     }

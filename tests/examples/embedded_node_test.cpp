@@ -6,6 +6,7 @@
 
 #include "examples/embedded/notary.hpp"
 #include "net/tcp/identity.hpp"
+#include "net/world/trace.hpp"
 #include "parley/node.hpp"
 #include "tests/cli/temp_folder.hpp"
 
@@ -244,7 +245,9 @@ TEST_F(Embedded, DestroyingFreesTheFolderAndThePortWhileOtherThreadsRun) {
 }
 
 TEST_F(Embedded, AHandlerThatThrowsEndsTheNode) {
-  Node<Thrower> node(io.get_executor(), options(0));
+  NodeOptions own = options(0);
+  own.trace = folder.path() / "trace";
+  Node<Thrower> node(io.get_executor(), own);
   std::vector<error_code> results;
   for (const std::uint32_t value : {1U, 13U, 2U})
     node.async_submit(notary::Request{value}, [&](error_code error) { results.push_back(error); });
@@ -252,6 +255,7 @@ TEST_F(Embedded, AHandlerThatThrowsEndsTheNode) {
   settle();
   const error_code ended = make_error_code(boost::system::errc::state_not_recoverable);
   EXPECT_EQ(results, (std::vector<error_code>{{}, ended, ended}));
+  EXPECT_EQ(world::read_trace(own.trace).failure.value_or(world::FailedStep{}).what, "threw unlucky");
 }
 
 TEST_F(Embedded, StoppingSaysIfRecordsAreUnwritten) {

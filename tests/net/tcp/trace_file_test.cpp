@@ -256,6 +256,23 @@ TEST(MergeTraces, EndWithATraceThatEndsEarly) {
   EXPECT_EQ(merge_traces({full}, Unsent::kEnd).unsent, 1U);
 }
 
+TEST(MergeTraces, ReachTheFailureOfANodeThatWasRestartedAfterIt) {
+  world::TraceStep fatal = timer(2);  // by its own clock, before the message is sent
+  fatal.kind = world::EventKind::kDeliver;
+  fatal.process = 1;
+  world::Trace failed = header();
+  failed.steps = {timer(1)};
+  failed.steps[0].process = 1;
+  failed.failure = {fatal, "threw"};
+  failed.ends_early = true;
+  world::Trace sender = header();
+  sender.steps = {timer(3), timer(4)};
+  const MergedTrace merged = merge_traces({failed, sender}, Unsent::kEnd);
+  ASSERT_EQ(merged.trace.steps.size(), 2U);
+  EXPECT_EQ(merged.trace.steps[1].process, 0U);
+  EXPECT_TRUE(merged.trace.failure.has_value());
+}
+
 TEST(MergeTraces, NeedsNoMemoryForTheProcessesThatAFileNames) {
   world::TraceStep step;
   step.kind = world::EventKind::kDeliver;
