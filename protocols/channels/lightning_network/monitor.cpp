@@ -78,7 +78,7 @@ void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   if (funds.is_settled || sum != funds.deposits) funds.violations.insert(RoutedFunds::kConservation);
   bool has_loss = false;
   funds.correct.for_each([&](ProcessId node) {
-    // Below 0 it has booked a fee twice, which must show as a loss.
+    // Below 0, it has booked fees that it never got, which must show as a loss.
     if (funds.upfront_due && static_cast<std::int64_t>((*funds.upfront_due)[node]) > 0)
       funds.owed[node] += (*funds.upfront_due)[node];
     // A node that has spent an overpayment is owed less than nothing.

@@ -68,8 +68,7 @@ struct RoutedFunds {
   static constexpr std::array kProperties{
       PropertyInfo{"conservation", PropertyKind::kAlways,
                    "the chain pays out the deposits, and a payment ends once, with what it has paid; "
-                   "without faults, payers spend what payees "
-                   "and routers get",
+                   "without faults, payers spend what payees and routers get",
                    "a settlement"},
       PropertyInfo{"no_honest_loss", PropertyKind::kAlways,
                    "a correct node is paid its deposits, minus its payments, plus its income and its advertised fees",
