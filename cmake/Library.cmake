@@ -98,7 +98,7 @@ parley_part(hosts cold DEFERRED targets/protocol/hosts/ deploy/hosts/ deploy/fle
             VERBS run_on_hosts)
 parley_part(scenarios cold DEFERRED targets/protocol/scenarios/ targets/search/keep_going experiment/scenarios/
             checker/scenario/)
-parley_part(derive warm DEFERRED targets/protocol/proofs/ experiment/derive/ checker/derive/
+parley_part(derive cold DEFERRED targets/protocol/proofs/ experiment/derive/ checker/derive/
             VERBS explore_by_quorums verify_handlers)
 parley_part(plain hot DEFERRED checker/explore/plain/ experiment/exploration/explore_plain)
 parley_part(extras cold DEFERRED targets/protocol/quantas/ experiment/sweeps/quantas/ experiment/kernels/
@@ -120,15 +120,14 @@ parley_part(system_calls warm experiment/modules/system_calls)  # alone, since i
 parley_part(explorer hot protocols/core/ checker/explore/)
 parley_part(gpu hot gpu/ protocols/crypto/)
 parley_part(runtime warm "net/(runtime|tcp|wire)/" experiment/node/embedded)
-parley_part(network warm "net/(http|store)/" experiment/binding/generic experiment/node/node_)
-parley_part(automata warm models/automata/ checker/smt/)
+parley_part(nodes_and_automata warm "net/(http|store)/" experiment/binding/generic experiment/node/node_
+            models/automata/ checker/smt/)
 parley_part(log cold experiment/event_log)  # alone, since spdlog may bring another release of fmt
-parley_part(readers cold models/ "checker/(concretize|conform)/" "experiment/(readers/|sweeps/|verify/|[^/]+$)")
-parley_part(driver cold experiment/driver/ experiment/command/ explain/cause/ explain/views/ targets/search/)
+# Each unit costs about ten seconds for its headers alone, so the cold code is in two, of about the same size.
+parley_take(cli_sources unclaimed "experiment/(command/|driver/|readers/|sweeps/|verify/|[^/]+$)" "explain/(cause|views)/")
 parley_part(experiment cold experiment/ explain/ deploy/ "targets/(compiled|source)/" net/cluster/)
-parley_part(targets cold targets/)
-list(APPEND unclaimed ${option_sources})
-parley_part(cli cold cli/ targets/)
+list(APPEND unclaimed ${cli_sources} ${option_sources})
+parley_part(cli cold cli/ targets/ experiment/ explain/ models/ "checker/(concretize|conform)/")
 parley_part(search warm support/ faults/ net/ checker/ compat/)
 
 add_subdirectory(gpu)
@@ -140,8 +139,8 @@ if(NOT grammar)
   target_compile_definitions(parley_part_cli PRIVATE PARLEY_WITHOUT_TLA_GRAMMAR)
 endif()
 if(PARLEY_MPI_FOUND)
-  target_link_libraries(parley_part_readers PRIVATE MPI::MPI_CXX)
-  target_compile_definitions(parley_part_readers PRIVATE PARLEY_MPI)
+  target_link_libraries(parley_part_cli PRIVATE MPI::MPI_CXX)
+  target_compile_definitions(parley_part_cli PRIVATE PARLEY_MPI)
 endif()
 
 # The most optimised first: of an inline function's copies, the linker keeps the first.

@@ -50,7 +50,7 @@ std::int64_t most_faulty(const concretize::ModelRun& run) {
   return parameter(run, "f").value_or(0);
 }
 
-nlohmann::json experiment_of(const ProtocolEntry& entry, const concretize::ModelRun& run) {
+nlohmann::json document_of_run(const ProtocolEntry& entry, const concretize::ModelRun& run) {
   nlohmann::json document{
       {"protocol", entry.name},
       {"n", parameter(run, "n").value_or(0)},
@@ -70,7 +70,7 @@ std::optional<concretize::Schedule> find_schedule(const concretize::ModelRun& ru
   const std::int64_t counted = std::accumulate(counters.begin(), counters.end(), std::int64_t{0});
   const std::int64_t faulty = std::max<std::int64_t>(0, parameter(run, "n").value_or(0) - counted);
   try {
-    const Experiment experiment = parse_experiment(experiment_of(*entry, run), std::string(entry->name));
+    const Experiment experiment = parse_experiment(document_of_run(*entry, run), std::string(entry->name));
     concretize::Schedule schedule = entry->concretize(experiment, static_cast<std::uint32_t>(faulty), run, limits);
     if (!schedule.outcome.found) schedule.outcome.reason = fmt::format("{}: {}", entry->name, schedule.outcome.reason);
     return schedule;
