@@ -30,11 +30,16 @@ simulate examples/bracha.json --runs 50000
 simulate examples/bracha.json --set n=1000 --set t=333 --set faults={} --runs 3
 simulate examples/raft.json --runs 2000
 simulate examples/pbft.json --runs 200
+simulate examples/gossip.json --runs 1 --set n=200000 --set t=0 --set topology={"type":"complete"} --set faults={}
+simulate examples/avid.json --runs 200
+simulate examples/masked_sum.json --runs 200
+simulate bench/lightning_network.json --set parameters/payments=20000
 attack examples/bracha.json --budget 10000
 attack examples/raft.json --budget 1500
 attack examples/pbft.json --budget 300
 explore examples/bracha.json --max-states 700000
 explore examples/bracha.json --symmetry
 explore examples/bracha.json --reduction
+explore examples/explore/paxos.json
 explore examples/raft.json --max-states 300000 --set explore/faulty=0
 WORKLOADS

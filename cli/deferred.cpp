@@ -10,14 +10,11 @@
 #include "experiment/conformance/model_standing.hpp"
 #include "experiment/conformance/prove.hpp"
 #include "experiment/conformance/trace_conformance.hpp"
-#include "experiment/engines/findings.hpp"
 #include "experiment/exploration/explore_plain.hpp"
 #include "experiment/kernels/kernels.hpp"
 #include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
-#include "experiment/scenarios/engines.hpp"
 #include "experiment/sweeps/quantas/quantas.hpp"
-#include "explain/code/code.hpp"
 #include "models/first_order/reader.hpp"
 #include "models/readers/tla_reader.hpp"
 #include "support/error.hpp"
@@ -52,15 +49,6 @@ finite::FollowedRuns cli::follow_in_spec(const std::filesystem::path& module, co
 cli::VerbOutcome cli::serve_states(const VerbCall& call, const Experiment& experiment,
                                    std::unique_ptr<explore::Walk> walk, const world::Trace* trace) {
   return from_part<serve_states>("stores")(call, experiment, std::move(walk), trace);
-}
-
-cli::VerbOutcome cli::test_scenarios(const VerbCall& call, const AttachNodes& attach,
-                                     const ExplainNodes& explain_nodes) {
-  return from_part<test_scenarios>("scenarios")(call, attach, explain_nodes);
-}
-
-cli::VerbOutcome cli::attack_from_scenario(const VerbCall& call, const AttachNodes& attach) {
-  return from_part<attack_from_scenario>("scenarios")(call, attach);
 }
 
 cli::VerbOutcome cli::up_quantas(const VerbCall& call, const nlohmann::json& document) {
@@ -113,19 +101,6 @@ int cli::run_agent(const Command& command, const HostsCommand& given, const std:
   return from_part<run_agent>("hosts")(command, given, stop);
 }
 
-cli::VerbResult cli::play_scenario(const Command& command, const std::atomic<bool>& stop) {
-  return from_part<play_scenario>("scenarios")(command, stop);
-}
-
-cli::VerbResult cli::test_scenario_text(std::string_view text, const std::string& file, const VerbOptions& verb) {
-  return from_part<test_scenario_text>("scenarios")(text, file, verb);
-}
-
-std::string cli::scenario_text(const world::Trace& trace, const ErasedConfig* config,
-                               const faults::Circumstances* circumstances) {
-  return from_part<scenario_text>("scenarios")(trace, config, circumstances);
-}
-
 cli::VerbResult cli::explore_plain(const Experiment& experiment, const VerbOptions& verb) {
   return from_part<explore_plain>("plain")(experiment, verb);
 }
@@ -136,16 +111,6 @@ cli::VerbResult cli::replay_plain(const Experiment& experiment, const world::Tra
 
 std::unique_ptr<explore::Walk> cli::walk_plain(const Experiment& experiment) {
   return from_part<walk_plain>("plain")(experiment);
-}
-
-explain::CodeReport explain::report_code(const cli::Experiment& experiment, const world::Trace& trace,
-                                         const Explanation& explanation) {
-  return from_part<report_code>("code")(experiment, trace, explanation);
-}
-
-void explain::run_to_breakpoint(const cli::Experiment& experiment, const world::Trace& trace, std::size_t step,
-                                FunctionRef<void()> stop) {
-  from_part<run_to_breakpoint>("code")(experiment, trace, step, stop);
 }
 
 ThresholdAutomaton read_tla(std::string_view text, std::string_view file_name) {

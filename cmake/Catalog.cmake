@@ -101,8 +101,7 @@ if(PROJECT_IS_TOP_LEVEL)
     target_link_libraries(part_${name} PRIVATE parley_part_histories)
   endforeach()
   target_link_libraries(part_specs PRIVATE parley_part_extras)
-  target_link_libraries(part_mappings PRIVATE parley_part_scenarios)
-  target_link_libraries(part_released_verbs PRIVATE parley_part_mappings parley_part_scenarios parley_part_first_order)
+  target_link_libraries(part_released_verbs PRIVATE parley_part_mappings parley_part_first_order)
 endif()
 
 # ./run builds Bracha's broadcast alone, which is quicker without precompiled headers.

@@ -96,15 +96,10 @@ parley_part(stores warm DEFERRED targets/protocol/stores/ targets/serve/ deploy/
             VERBS load_store manage_members serve_store serve_walk)
 parley_part(hosts cold DEFERRED targets/protocol/hosts/ deploy/hosts/ deploy/fleet/ deploy/simulated/ cli/report/hosts/
             VERBS run_on_hosts)
-parley_part(scenarios cold DEFERRED targets/protocol/scenarios/ targets/search/keep_going experiment/scenarios/
-            checker/scenario/)
-parley_part(derive cold DEFERRED targets/protocol/proofs/ experiment/derive/ checker/derive/
-            VERBS explore_by_quorums verify_handlers)
 parley_part(plain hot DEFERRED checker/explore/plain/ experiment/exploration/explore_plain)
 parley_part(extras cold DEFERRED targets/protocol/quantas/ experiment/sweeps/quantas/ experiment/kernels/
             targets/automata/synthesis/ "checker/smt/(candidates|generalize|synthesis|weaker)"
             models/automata/sketch_evaluator models/readers/cfg_ models/readers/tla_ VERBS synthesize_thresholds)
-parley_part(code warm DEFERRED explain/code/)
 parley_part(released_verbs cold DEFERRED compat/cli/)
 parley_part(released warm DEFERRED "compat/campaign/[^r]")
 set(entry_points ${PROJECT_BINARY_DIR}/generated/entry_points.cpp)
@@ -119,11 +114,14 @@ parley_part(forwarders cold cli/deferred.cpp "/.*entry_points")
 parley_part(system_calls warm experiment/modules/system_calls)  # alone, since it replaces functions of the C library
 parley_part(explorer hot protocols/core/ checker/explore/)
 parley_part(gpu hot gpu/ protocols/crypto/)
-parley_part(runtime warm "net/(runtime|tcp|wire)/" experiment/node/embedded)
-parley_part(nodes_and_automata warm "net/(http|store)/" experiment/binding/generic experiment/node/node_
-            models/automata/ checker/smt/)
+parley_take(runtime_sources unclaimed "net/(runtime|tcp|wire)/" experiment/node/embedded)
+list(APPEND unclaimed ${runtime_sources})
+parley_part(network warm "net/(http|runtime|store|tcp|wire)/" experiment/binding/generic "experiment/node/(embedded|node_)")
+parley_part(automata warm models/automata/ checker/smt/)
 parley_part(log cold experiment/event_log)  # alone, since spdlog may bring another release of fmt
-# Each unit costs about ten seconds for its headers alone, so the cold code is in two, of about the same size.
+# Each unit costs about ten seconds for its headers alone, so the cold code is in three, of about the same size.
+parley_part(evidence cold "(checker|experiment)/(derive|scenarios?)/" explain/code/ "targets/protocol/(proofs|scenarios)/"
+            targets/search/keep_going)
 parley_take(cli_sources unclaimed "experiment/(command/|driver/|readers/|sweeps/|verify/|[^/]+$)" "explain/(cause|views)/")
 parley_part(experiment cold experiment/ explain/ deploy/ "targets/(compiled|source)/" net/cluster/)
 list(APPEND unclaimed ${cli_sources} ${option_sources})
@@ -131,7 +129,7 @@ parley_part(cli cold cli/ targets/ experiment/ explain/ models/ "checker/(concre
 parley_part(search warm support/ faults/ net/ checker/ compat/)
 
 add_subdirectory(gpu)
-target_link_libraries(parley_part_runtime PRIVATE parley_wire_proto)
+target_link_libraries(parley_part_network PRIVATE parley_wire_proto)
 target_link_libraries(parley_part_log PRIVATE spdlog::spdlog)
 target_link_libraries(parley_part_specs PRIVATE parley_cadical parley_tla_grammar)
 target_link_libraries(parley_part_cli PRIVATE CLI11::CLI11)
@@ -158,9 +156,9 @@ target_link_libraries(parley_starter PRIVATE parley_options)
 # libparley_runtime: a node for the user's own program (parley/node.hpp), without any checker. What it needs of the
 # other parts is compiled once more, since they also hold engines.
 file(GLOB_RECURSE base_sources CONFIGURE_DEPENDS protocols/core/*.cpp)
-parley_together(compiled runtime_base ${base_sources} support/contain.cpp support/document_file.cpp
-                support/json_text.cpp support/place.cpp faults/contained_types.cpp net/world/crash.cpp
-                net/world/trace.cpp experiment/readers/parameters.cpp)
+parley_together(compiled runtime ${base_sources} ${runtime_sources} support/contain.cpp
+                support/document_file.cpp support/json_text.cpp support/place.cpp faults/contained_types.cpp
+                net/world/crash.cpp net/world/trace.cpp experiment/readers/parameters.cpp)
 add_library(parley_runtime SHARED ${compiled})
 add_library(Parley::runtime ALIAS parley_runtime)
 set_target_properties(parley_runtime PROPERTIES EXPORT_NAME runtime LINK_OPTIONS "${PARLEY_LINK_OPTIONS}"
@@ -169,4 +167,4 @@ parley_compile_as(parley_runtime warm NO_PRECOMPILED)
 target_compile_features(parley_runtime PUBLIC cxx_std_20)
 target_include_directories(parley_runtime INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 target_link_libraries(parley_runtime PUBLIC Boost::headers Threads::Threads
-                      PRIVATE $<BUILD_INTERFACE:parley_part_runtime> $<BUILD_INTERFACE:parley_part_gpu>)
+                      PRIVATE $<BUILD_INTERFACE:parley_wire_proto> $<BUILD_INTERFACE:parley_part_gpu>)

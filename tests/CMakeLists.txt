@@ -172,18 +172,18 @@ foreach(name cpp handlers models oracle quorums)
 endforeach()
 foreach(name adversary engines faults flaws minimal native oracle ordinary progress results search sharing soundness verbs
         kernels keys)
-  parley_add_test(cli/python/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code
+  parley_add_test(cli/python/${name} NEEDS parley module_part_hosted
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
 foreach(language Go Rust)
   string(TOLOWER ${language} name)
-  parley_add_test(cli/kits/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code COMMAND
+  parley_add_test(cli/kits/${name} NEEDS parley module_part_hosted COMMAND
                   ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/kits_test.py $<TARGET_FILE:parley> ${language})
-  parley_add_test(cli/shipped/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code COMMAND
+  parley_add_test(cli/shipped/${name} NEEDS parley module_part_hosted COMMAND
                   ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/shipped_test.py $<TARGET_FILE:parley>
                   ${language})
 endforeach()
-parley_add_test(cli/kits/cpp NEEDS parley module_part_hosted module_part_scenarios module_part_code COMMAND
+parley_add_test(cli/kits/cpp NEEDS parley module_part_hosted COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/cpp_kit_test.py $<TARGET_FILE:parley>)
 add_executable(planted_testbed cli/planted/testbed_main.cpp)
 parley_compile_as(planted_testbed test)
@@ -202,14 +202,14 @@ foreach(name kinds mistakes)
   parley_add_test(cli/input/${name} NEEDS parley module_bracha probe_bracha ${PARLEY_PART_MODULES}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/input/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
-parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign module_part_scenarios module_part_code COMMAND
+parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/byzantine_nodes_test.py $<TARGET_FILE:parley>)
 foreach(name chain commitments deadlines faults figures files paths routing)
   parley_add_test(cli/payments/${name} NEEDS parley module_lightning_network module_lightning_routed
-                  probe_lightning_network probe_lightning_routed module_part_scenarios module_part_code
+                  probe_lightning_network probe_lightning_routed
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/payments/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
-parley_add_test(targets/compiled/library_use NEEDS parley module_part_scenarios module_part_code COMMAND ${PARLEY_PYTHON}
+parley_add_test(targets/compiled/library_use NEEDS parley COMMAND ${PARLEY_PYTHON}
                 ${CMAKE_CURRENT_SOURCE_DIR}/targets/compiled/library_use_test.py $<TARGET_FILE:parley>)
 add_executable(toy targets/toy/toy.cpp)
 parley_compile_as(toy test NO_PRECOMPILED)
@@ -219,16 +219,15 @@ parley_add_test(targets/toy NEEDS toy
 parley_add_test(cli/objects NEEDS parley module_part_histories
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/objects_test.py $<TARGET_FILE:parley>)
 parley_add_test(examples/keys NEEDS parley module_sortition probe_sortition module_study_stake_shares
-                module_part_scenarios module_part_code
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/keys_test.py $<TARGET_FILE:parley>)
 foreach(name bounds designs)
-  parley_add_test(examples/${name} NEEDS parley module_part_scenarios module_part_code
+  parley_add_test(examples/${name} NEEDS parley
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
 add_executable(embedded ${PROJECT_SOURCE_DIR}/examples/embedded/main.cpp)
 parley_compile_as(embedded test NO_PRECOMPILED)
 target_link_libraries(embedded PRIVATE Parley::runtime)
-parley_add_test(examples/embedded NEEDS parley embedded module_part_scenarios module_part_code
+parley_add_test(examples/embedded NEEDS parley embedded
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/embedded_test.py $<TARGET_FILE:parley>
                         $<TARGET_FILE:embedded>)
 set(tutorials ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/tutorials_test.py $<TARGET_FILE:parley>)
@@ -258,11 +257,10 @@ parley_mark_tests("docs/(applications|histories)|cli/smoke" LABELS module_part_s
 parley_mark_tests("docs/applications|cli/(smoke|kits/(go|rust))" LABELS module_part_hosts)
 parley_mark_tests("docs/(histories|transactions)|cli/(smoke|server.*)" LABELS module_part_histories)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
-parley_mark_tests(cli/front_page LABELS property_test module_part_hosted module_part_derive)
+parley_mark_tests(cli/front_page LABELS property_test module_part_hosted)
 parley_mark_tests(cli/python/kernels LABELS parley_library parley_runtime)
 parley_mark_tests(docs/python LABELS module_part_hosted)
-parley_mark_tests("docs/(explore|handler-proofs)" LABELS module_part_hosted module_part_derive)
-parley_mark_tests(docs/tutorial LABELS module_part_derive)
+parley_mark_tests("docs/(explore|handler-proofs)" LABELS module_part_hosted)
 parley_mark_tests(docs/foreign LABELS module_part_foreign)
 parley_mark_tests(cli/smoke LABELS module_part_first_order module_part_plain)
 if(TARGET cuda_on_host)

@@ -101,17 +101,17 @@ class AtomTable {
   std::map<LinearExpr, std::uint32_t, decltype(&expr_less)> numbers_;
 };
 
-using RuleEffect = std::tuple<std::uint32_t, std::uint32_t, std::vector<std::tuple<std::uint32_t, std::int64_t, bool>>>;
+using Effect = std::tuple<std::uint32_t, std::uint32_t, std::vector<std::tuple<std::uint32_t, std::int64_t, bool>>>;
 
-RuleEffect effect_of(const Rule& rule) {
-  RuleEffect effect{rule.from, rule.to, {}};
+Effect effect_of(const Rule& rule) {
+  Effect effect{rule.from, rule.to, {}};
   for (const Update& update : rule.updates)
     std::get<2>(effect).emplace_back(update.shared, update.amount, update.reset);
   return effect;
 }
 
 void add_rules(System& system) {
-  std::map<RuleEffect, std::vector<std::pair<std::uint32_t, GuardForms::Cube>>> by_effect;
+  std::map<Effect, std::vector<std::pair<std::uint32_t, GuardForms::Cube>>> by_effect;
   GuardForms forms;
   for (std::uint32_t i = 0; i < system.automaton.rules.size(); ++i) {
     const Rule& rule = system.automaton.rules[i];

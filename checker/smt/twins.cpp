@@ -71,9 +71,9 @@ class Labels {
 };
 
 // Splits classes whose locations have different rules, as far as the classes of the targets tell.
-class ClassSplitter {
+class Refinement {
  public:
-  ClassSplitter(const System& system, bool endings_matter)
+  Refinement(const System& system, bool endings_matter)
       : endings_matter_(endings_matter), moves_(system.automaton.locations.size()) {
     for (const GuardedRule& rule : system.rules)
       moves_[rule.from].push_back({labels_.of(rule), rule.to, rule.updates.empty(), false});
@@ -138,7 +138,7 @@ void keep_different(std::vector<GuardedRule>& rules) {
 
 Twins::Twins(const System& system, const Prop& raw, const Prop& target)
     : system_(system), rules_by_location_(system.automaton.locations.size()) {
-  const Classes classes = ClassSplitter(system, binds_the_tail(target)).run(by_coefficients(system, {raw, target}));
+  const Classes classes = Refinement(system, binds_the_tail(target)).run(by_coefficients(system, {raw, target}));
   std::map<std::uint32_t, std::uint32_t> first;
   for (std::uint32_t i = 0; i < classes.size(); ++i)
     representative_.push_back(first.try_emplace(classes[i], i).first->second);
