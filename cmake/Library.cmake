@@ -116,13 +116,15 @@ parley_part(explorer hot protocols/core/ checker/explore/)
 parley_part(gpu hot gpu/ protocols/crypto/)
 parley_take(runtime_sources unclaimed "net/(runtime|tcp|wire)/" experiment/node/embedded)
 list(APPEND unclaimed ${runtime_sources})
-parley_part(network warm "net/(http|runtime|store|tcp|wire)/" experiment/binding/generic "experiment/node/(embedded|node_)")
+parley_part(network warm "net/(http|runtime|store|tcp|wire)/" experiment/binding/generic
+            "experiment/node/(embedded|node_)")
 parley_part(automata warm models/automata/ checker/smt/)
 parley_part(log cold experiment/event_log)  # alone, since spdlog may bring another release of fmt
 # Each unit costs about ten seconds for its headers alone, so the cold code is in three, of about the same size.
-parley_part(evidence cold "(checker|experiment)/(derive|scenarios?)/" explain/code/ "targets/protocol/(proofs|scenarios)/"
-            targets/search/keep_going)
-parley_take(cli_sources unclaimed "experiment/(command/|driver/|readers/|sweeps/|verify/|[^/]+$)" "explain/(cause|views)/")
+parley_part(evidence cold "(checker|experiment)/(derive|scenarios?)/" explain/code/
+            "targets/protocol/(proofs|scenarios)/" targets/search/keep_going)
+parley_take(cli_sources unclaimed "experiment/(command/|driver/|readers/|sweeps/|verify/|[^/]+$)"
+            "explain/(cause|views)/")
 parley_part(experiment cold experiment/ explain/ deploy/ "targets/(compiled|source)/" net/cluster/)
 list(APPEND unclaimed ${cli_sources} ${option_sources})
 parley_part(cli cold cli/ targets/ experiment/ explain/ models/ "checker/(concretize|conform)/")
@@ -154,7 +156,7 @@ target_link_libraries(parley_library PRIVATE $<BUILD_INTERFACE:parley_options>)
 target_link_libraries(parley_starter PRIVATE parley_options)
 
 # libparley_runtime: a node for the user's own program (parley/node.hpp), without any checker. What it needs of the
-# other parts is compiled once more, since they also hold engines.
+# parts is compiled once more, since they also hold engines.
 file(GLOB_RECURSE base_sources CONFIGURE_DEPENDS protocols/core/*.cpp)
 parley_together(compiled runtime ${base_sources} ${runtime_sources} support/contain.cpp
                 support/document_file.cpp support/json_text.cpp support/place.cpp faults/contained_types.cpp

@@ -206,8 +206,8 @@ parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/byzantine_nodes_test.py $<TARGET_FILE:parley>)
 foreach(name chain commitments deadlines faults figures files paths routing)
   parley_add_test(cli/payments/${name} NEEDS parley module_lightning_network module_lightning_routed
-                  probe_lightning_network probe_lightning_routed
-                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/payments/${name}_test.py $<TARGET_FILE:parley>)
+                  probe_lightning_network probe_lightning_routed COMMAND ${PARLEY_PYTHON}
+                  ${CMAKE_CURRENT_SOURCE_DIR}/cli/payments/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
 parley_add_test(targets/compiled/library_use NEEDS parley COMMAND ${PARLEY_PYTHON}
                 ${CMAKE_CURRENT_SOURCE_DIR}/targets/compiled/library_use_test.py $<TARGET_FILE:parley>)
