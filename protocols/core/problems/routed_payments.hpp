@@ -9,6 +9,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -21,8 +22,12 @@ namespace parley::problems {
 struct InvoiceId {
   ProcessId payee;
   std::uint64_t number = 0;
-  std::uint64_t amount = 0;                                               // that it asks for
-  friend auto operator<=>(const InvoiceId&, const InvoiceId&) = default;  // NOLINT(modernize-use-nullptr)
+  std::uint64_t amount = 0;  // that it asks for
+  friend bool operator==(const InvoiceId&, const InvoiceId&) = default;
+  // By number first: the invoices in use then lie together in a large map, and stay in the CPU's cache.
+  friend auto operator<=>(const InvoiceId& one, const InvoiceId& other) {
+    return std::tie(one.number, one.payee, one.amount) <=> std::tie(other.number, other.payee, other.amount);
+  }
 };
 struct RouterFee {
   ProcessId router;
