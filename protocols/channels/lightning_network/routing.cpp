@@ -19,7 +19,8 @@ bool could_carry(const Arc& arc, Msat amount) {
 // What a search minimizes: the payer's usual mixture, or one of the sums that have a limit.
 enum class Goal : std::uint8_t { kMixture, kFee, kExpiry, kHops };
 
-Msat router_cost(const Config& config, Goal goal, const Terms& terms, Msat amount) {
+// A search prices every arc that it meets. Inlined, what depends only on the amount is computed once.
+[[gnu::always_inline]] inline Msat router_cost(const Config& config, Goal goal, const Terms& terms, Msat amount) {
   if (goal == Goal::kHops) return 1;
   if (goal == Goal::kExpiry) return 1 + kMostHops * terms.safe_delta();
   if (goal == Goal::kFee) return 1 + kMostHops * std::min(terms.fee(amount), kMostArcCost);

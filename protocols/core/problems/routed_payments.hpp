@@ -133,20 +133,23 @@ struct RoutedPayments {
   static PropertySet untestable() { return PropertySet::of_if(true, kPayeePaid, kRoutersPaid, kPaidOnce); }
   PropertySet unpromised() const { return PropertySet::of_if(!is_timely, kNoForcedClose); }
 
-  void note(ProcessId /*who*/, const InvoiceIssued& event) { issued.emplace(event.invoice, event.max_fee); }
+  void note(ProcessId /*who*/, const InvoiceIssued& event) {
+    issued.emplace_hint(issued.end(), event.invoice, event.max_fee);
+  }
   void note(ProcessId who, const InvoicePaid& paid) {
     if (!correct.contains(who)) return;
     if (!issued.empty() && !issued.contains(paid.invoice)) blame_altered(who, paid.invoice);
     owe_payee(paid.invoice);
     if (paid.amount > 0) exercised.insert(kPaidOnce);
-    if (const std::uint64_t sum = accounts[paid.invoice].paid += paid.amount; sum > paid.invoice.amount)
+    Account& account = accounts[paid.invoice];
+    if (const std::uint64_t sum = account.paid += paid.amount; sum > paid.invoice.amount)
       violate(kPaidOnce, "the payer " + name_of(who) + " pays " + std::to_string(sum) + " for an invoice of " +
                              std::to_string(paid.invoice.amount));
-    std::uint64_t& fees = accounts[paid.invoice].fees;
+    std::uint64_t& fees = account.fees;
     for (const auto& [router, fee] : paid.fees) {
       fees += fee;
       if (!correct.contains(router)) continue;
-      relay_of(paid.invoice, router).due += fee;
+      relay_of(account, router).due += fee;
       exercised.insert(kRoutersPaid);
     }
     if (const auto terms = issued.find(paid.invoice); terms != issued.end() && fees > terms->second)
@@ -158,7 +161,7 @@ struct RoutedPayments {
     accounts[income.invoice].income += income.amount;
   }
   void note(ProcessId who, const RelayEnded& ended) {
-    Relay& relay = relay_of(ended.invoice, who);
+    Relay& relay = relay_of(accounts[ended.invoice], who);
     relay.earned += ended.fee;
     relay.has_locked_funds = true;
   }
@@ -224,8 +227,8 @@ struct RoutedPayments {
     exercised.insert(kPayeePaid);
   }
   // In order of routers, so that the order of reports makes no new state for a search.
-  Relay& relay_of(const InvoiceId& invoice, ProcessId router) {
-    std::vector<Relay>& relays = accounts[invoice].relays;
+  static Relay& relay_of(Account& account, ProcessId router) {
+    std::vector<Relay>& relays = account.relays;
     const auto place = std::ranges::lower_bound(relays, router, {}, &Relay::router);
     return place != relays.end() && place->router == router ? *place : *relays.insert(place, Relay{router});
   }
