@@ -11,6 +11,9 @@ namespace {
 constexpr double kCircuitAlone = 1;
 constexpr double kTurnOfRuns = 0.25;
 constexpr double kTurnOfCircuit = 0.75;
+// So few steps hide no deep bug, and the circuit's turns are then long enough that the runs cost less than a tenth.
+constexpr std::size_t kFewSteps = 6;
+constexpr double kLongTurnOfCircuit = 3;
 // Where the circuit has given up, the runs get as many as simulate makes, or this time.
 constexpr std::uint64_t kLastRuns = 10'000;
 constexpr double kLastTurn = 2;
@@ -18,7 +21,11 @@ constexpr double kLastTurn = 2;
 class RunsBesideCircuit {
  public:
   RunsBesideCircuit(Workshop& workshop, std::size_t steps, std::uint64_t seed, FunctionRef<void(std::size_t)> told)
-      : workshop_(workshop), result_(workshop.result), random_(workshop, seed, steps), told_(told) {}
+      : workshop_(workshop),
+        result_(workshop.result),
+        random_(workshop, seed, steps),
+        told_(told),
+        turn_of_circuit_(steps <= kFewSteps ? kLongTurnOfCircuit : kTurnOfCircuit) {}
 
   // Whether the circuit is no longer needed. Safe from several threads.
   bool take_turn() {
@@ -28,7 +35,7 @@ class RunsBesideCircuit {
       sample(UINT32_MAX, kTurnOfRuns);
       if (seconds() >= final_at_) tell();
     });
-    due_ = seconds() + kTurnOfCircuit;
+    due_ = seconds() + turn_of_circuit_;
     return is_over_;
   }
 
@@ -89,10 +96,11 @@ class RunsBesideCircuit {
   SearchResult& result_;
   RandomRuns random_;
   FunctionRef<void(std::size_t)> told_;
+  const double turn_of_circuit_;
   std::mutex mutex_;
   std::set<std::size_t> announced_;
   const double begun_ = process_cpu_seconds();
-  double due_ = kCircuitAlone;
+  double due_ = std::max(kCircuitAlone, turn_of_circuit_);
   double final_at_ = HUGE_VAL;
   bool is_spent_ = workshop_.problem.is_stateful;
   std::atomic<bool> is_over_ = false;
