@@ -19,7 +19,9 @@ std::optional<sim::Regions> regions_of(const HostDistances& distances, double ti
     std::vector<sim::Latency>& row = regions.latency.emplace_back();
     for (const double milliseconds : from) {
       const double ticks = std::round(milliseconds / tick_ms);
-      is_distant = is_distant || ticks > 0;
+      // A host's round trip to itself is long only while the host is busy.
+      const bool is_own = row.size() + 1 == regions.latency.size();
+      is_distant = is_distant || (ticks > 0 && !is_own);
       constexpr double kLoopbackMs = 0.01;  // no message takes no time
       row.push_back({.a = in_whole_ticks ? std::max(1.0, ticks) : std::max(kLoopbackMs, milliseconds) / tick_ms});
     }

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "deploy/cluster/run_figures.hpp"
 #include "deploy/store/store_cluster.hpp"
 
 namespace parley::cli::hosts {
@@ -61,6 +62,13 @@ TEST(Calibration, TakesItsLightLoadFromTheRatesBelowThePeak) {
   calibrate(all, [](const SweepPoint&, const std::string&) { return run_with(2000); });
   EXPECT_NEAR(all[0].light_rate, 100, 1e-6);
   EXPECT_NEAR(all[1].light_rate, 400, 1e-6);
+}
+
+TEST(Prediction, OnlyADelayBetweenHostsAsksForASimulation) {
+  Experiment store = one_closed_loop()[0].experiment;
+  store.deploy.tick_ms = 1;
+  EXPECT_FALSE(as_it_ran(store, {}, {{0, 0, 1}, {{2, 0.1}, {0.1, 2}}}).has_value());
+  EXPECT_TRUE(as_it_ran(store, {}, {{0, 0, 1}, {{0.1, 2}, {2, 0.1}}}).has_value());
 }
 
 }  // namespace
