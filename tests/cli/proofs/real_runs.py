@@ -42,6 +42,21 @@ class Automaton:
         return {state for state in moved if self.locations[state[0]][1:] == (sent, outputs)}
 
 
+def is_ignored(protocol, n, t, sender, message):
+    """Whether this message changes nothing at any process that has just begun."""
+
+    def state_of(harness):
+        return repr((harness.sent, harness.outputs, [getattr(harness.node, name) for name in protocol.__annotations__]))
+
+    for who in range(n):
+        harness = Harness(protocol, who, n=n, t=t)
+        before = state_of(harness)
+        harness.node.receive(sender, message)
+        if state_of(harness) != before:
+            return False
+    return True
+
+
 def check_run(file, automaton, n, t, rng):
     """For the protocols of generated.py. Returns the number of steps that moved a process, or raises AssertionError."""
     specification = importlib.util.spec_from_file_location(file.stem, file)
@@ -62,7 +77,11 @@ def check_run(file, automaton, n, t, rng):
         flight.extend((who, to, message) for to, message in harness.sent[known:] if to in nodes)
         for output in harness.outputs:
             outputs += [str(output)] * (outputs.count(str(output)) < 2)
-        sent = {f"{type(message).__name__}{{value: {message.value}}}" for _, message in harness.sent}
+        texts = {f"{type(message).__name__}{{value: {message.value}}}": message for _, message in harness.sent}
+        # A condensed automaton leaves out a message that nobody counts.
+        listed = set().union(*(one[1] for one in automaton.locations.values() if one[0] == f"p{who}"))
+        sent = {text for text, message in texts.items()
+                if who not in automaton.names or text in listed or not is_ignored(module.Generated, n, t, who, message)}
         shared = collections.Counter(name for one in states.values() for name in min(one, key=lambda state: state[0])[1])
         before = states[who]
         states[who] = automaton.after(before, collections.defaultdict(int, {**shared, **parameters}), sent, outputs)
