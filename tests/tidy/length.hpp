@@ -2,8 +2,8 @@
 // the table may only shrink.
 #pragma once
 
+#include <boost/regex.hpp>
 #include <map>
-#include <regex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -68,18 +68,18 @@ class FunctionFinder {
   }
 
   Block classify() const {
-    static const std::regex scope(
+    static const boost::regex scope(
         R"(^\s*(template\s*<.*>\s*)?(requires.*\s)?(inline\s+)?(namespace|class|struct|union|extern)\b)"
         R"((\s+alignas\(\w+\))?[^()]*$)");
-    static const std::regex other(R"(\b(enum|concept)\b|=\s*$)");
-    if (std::regex_search(head_, scope)) return Block::kScope;
-    if (std::regex_search(head_, other) || head_.find('(') == std::string::npos) return Block::kOther;
+    static const boost::regex other(R"(\b(enum|concept)\b|=\s*$)");
+    if (boost::regex_search(head_, scope)) return Block::kScope;
+    if (boost::regex_search(head_, other) || head_.find('(') == std::string::npos) return Block::kOther;
     return Block::kFunction;
   }
   std::string name() const {
-    static const std::regex before_parameters(R"(([\w~:]+|operator\S+)\s*\()");
-    std::smatch match;
-    return std::regex_search(head_, match, before_parameters) ? match[1].str() : std::string();
+    static const boost::regex before_parameters(R"(([\w~:]+|operator\S+)\s*\()");
+    boost::smatch match;
+    return boost::regex_search(head_, match, before_parameters) ? match[1].str() : std::string();
   }
 
   const Source& source_;

@@ -11,7 +11,8 @@
 namespace parley::tidy {
 
 // `pattern` is searched in code, without comments and literals. It applies to paths that start with one of `where`
-// (none: everywhere) and with none of `but`, the exceptions: that list may only shrink.
+// (none: everywhere) and with none of `but`, the exceptions: that list may only shrink. A pattern that can start with
+// any character is many times slower to search for.
 struct Ban {
   std::string_view name;
   boost::regex pattern;
@@ -54,7 +55,7 @@ inline const std::vector<Ban> kBans{
      {},
      {}},
     {"standard output",
-     word(R"(\bstd::cout\b|(^|[^n\w])printf\s*\()"),
+     word(R"(\b(std::cout\b|printf\s*\())"),
      "libraries return values; only the program and its tests print",
      {"protocols/", "models/", "checker/", "net/", "faults/", "gpu/", "support/", "experiment/", "studies/", "tracer/"},
      {}},
@@ -63,7 +64,7 @@ inline const std::vector<Ban> kBans{
      "tell the Listener, or return it in the result",
      {"targets/", "deploy/", "explain/"},
      {}},
-    {"assert", word(R"((^|[^_\w])assert\s*\()"), "use parley::check, which stays on in release builds", {}, {}},
+    {"assert", word(R"(\bassert\s*\()"), "use parley::check, which stays on in release builds", {}, {}},
     {"unbounded C string",
      word(R"(\b(gets|v?sprintf|strcpy|strcat|strtok|alloca)\s*\()"),
      "use std::string, std::string_view or fmt",
@@ -76,8 +77,8 @@ inline const std::vector<Ban> kBans{
      {"tests/net/tcp/kill_test.cpp"}},
     {"using namespace std", word(R"(\busing\s+namespace\s+std\s*;)"), "name what is used", {}, {}},
     {"macro", word(R"(^\s*#\s*define\b)"), "use a constant, a template or a function", {}, {}},
-    {"new", word(R"((^|[^\w.>])new\s+[\w:(<])"), "use a value, a container or std::make_unique", {}, {}},
-    {"delete", word(R"((^|[^=\s])\s*\bdelete(\s*\[\s*\])?\s+[\w*(])"), "let an owner destroy it", {}, {}},
+    {"new", word(R"(\bnew(?<![.>]new)\s+[\w:(<])"), "use a value, a container or std::make_unique", {}, {}},
+    {"delete", word(R"(\bdelete(\s*\[\s*\])?\s+[\w*(])"), "let an owner destroy it", {}, {}},
     {"malloc", word(R"(\b(malloc|calloc|realloc)\s*\()"), "use a container", {}, {"tests/allocations.hpp"}},
     {"thread-local variable",
      word(R"(\bthread_local\b)"),
