@@ -82,7 +82,7 @@ parley_take(option_sources unclaimed "targets/[a-z_]+/options")
 
 # Each target, or verb of the protocol target, with the engines that only it needs.
 parley_part(first_order warm DEFERRED targets/first_order/ models/first_order/ checker/inductive/
-            checker/conform/first_order/ compat/inductive/ experiment/conformance/campaign/ experiment/conformance/prove
+            checker/conform/first_order/ experiment/conformance/campaign/ experiment/conformance/prove
             experiment/conformance/trace_ OPENS open_first_order)
 parley_part(foreign warm DEFERRED targets/foreign/ net/foreign/ OPENS open_nodes)
 parley_part(servers cold DEFERRED targets/servers/ OPENS open_servers)
@@ -100,7 +100,7 @@ parley_part(plain hot DEFERRED checker/explore/plain/ experiment/exploration/exp
 parley_part(extras cold DEFERRED targets/protocol/quantas/ experiment/sweeps/quantas/ experiment/kernels/
             targets/automata/synthesis/ "checker/smt/(candidates|generalize|synthesis|weaker)"
             models/automata/sketch_evaluator models/readers/cfg_ models/readers/tla_ VERBS synthesize_thresholds)
-parley_part(released_verbs cold DEFERRED compat/cli/)
+parley_part(released_verbs cold DEFERRED compat/cli/ compat/inductive/)
 parley_part(released warm DEFERRED "compat/campaign/[^r]")
 set(entry_points ${PROJECT_BINARY_DIR}/generated/entry_points.cpp)
 file(CONFIGURE OUTPUT ${entry_points} CONTENT [[#include "cli/deferred.hpp"
