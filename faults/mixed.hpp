@@ -206,10 +206,15 @@ struct Mixed {
 
   // `observed` is correct(config), or some other set whose outputs count; nothing is expected of the faulty among them.
   static Problem problem(const Config& config, const ProcessSet& observed) {
+    return problem_before(config, observed, UINT64_MAX);
+  }
+
+  // The same, if no crash were planned from that tick on.
+  static Problem problem_before(const Config& config, const ProcessSet& observed, std::uint64_t tick) {
     ProcessSet faultless = observed;
     for (const ByzantineFault& fault : config.plan.byzantine) faultless.erase(fault.process);
     for (const CrashFault& crash : config.plan.crashes)
-      if (!crash.restart_at_tick) faultless.erase(crash.process);
+      if (!crash.restart_at_tick && crash.at_tick.count < tick) faultless.erase(crash.process);
     config.plan.churned.for_each([&](ProcessId process) { faultless.erase(process); });
     return initial_monitor<P>(config.honest, faultless);
   }
@@ -217,12 +222,19 @@ struct Mixed {
   // The processes whose outputs count: everybody, clients too, but those that are discounted (plan.hpp). What a process
   // emits that crashes or omits to send is true where P keeps something across crashes, and others build on it,
   // although nothing is expected of it in the end.
-  static ProcessSet correct(const Config& config) {
+  static ProcessSet correct(const Config& config) { return correct_under(config, config.plan); }
+
+  static ProcessSet correct_before(const Config& config, std::uint64_t tick) {
+    FaultPlan earlier = config.plan;
+    std::erase_if(earlier.crashes, [tick](const CrashFault& crash) { return crash.at_tick.count >= tick; });
+    return correct_under(config, earlier);
+  }
+
+  static ProcessSet correct_under(const Config& config, const FaultPlan& plan) {
     ProcessSet correct = ProcessSet::first(process_count(config));
     const bool forgets = !facts_of<P>(config.honest).has_durable;
-    discounted(config.plan, forgets).for_each([&](ProcessId id) { correct.erase(id); });
-    if (facts_of<P>(config.honest).is_uniform)
-      only_stopping(config.plan).for_each([&](ProcessId id) { correct.insert(id); });
+    discounted(plan, forgets).for_each([&](ProcessId id) { correct.erase(id); });
+    if (facts_of<P>(config.honest).is_uniform) only_stopping(plan).for_each([&](ProcessId id) { correct.insert(id); });
     return correct;
   }
 

@@ -10,8 +10,16 @@ namespace parley::cli {
 namespace {
 
 // A process with durable state stays correct through a planned restart.
-bool makes_faulty(const Experiment& experiment, const faults::CrashFault& crash) {
-  return !crash.restart_at_tick || !find_protocol(experiment).has_durable;
+bool makes_faulty(const faults::CrashFault& crash, bool has_durable) {
+  return !crash.restart_at_tick || !has_durable;
+}
+
+// A process for each tick, the latest first.
+std::map<std::uint64_t, std::uint32_t, std::greater<>> planned_crashes(const Experiment& experiment, bool has_durable) {
+  std::map<std::uint64_t, std::uint32_t, std::greater<>> crashed;
+  for (const faults::CrashFault& crash : experiment.faults.crashes)
+    if (crash.at_tick.count > 1 && makes_faulty(crash, has_durable)) crashed[crash.at_tick.count] = crash.process.value;
+  return crashed;
 }
 
 // Those that the monitor ignores, and those that it hears without counting them as correct.
@@ -19,7 +27,7 @@ ProcessSet crashing_in(const Experiment& experiment, const world::Trace& trace) 
   ProcessSet crashing = experiment.faults.churned;
   for (const std::uint32_t process : trace.faulty) crashing.insert(ProcessId{process});
   for (const faults::CrashFault& crash : experiment.faults.crashes)
-    if (makes_faulty(experiment, crash)) crashing.insert(crash.process);
+    if (makes_faulty(crash, find_protocol(experiment).has_durable)) crashing.insert(crash.process);
   for (const faults::ByzantineFault& fault : experiment.faults.byzantine) crashing.erase(fault.process);
   return crashing;
 }
@@ -146,6 +154,16 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   }
 }
 
+std::vector<std::uint64_t> judged_crash_ticks(const Experiment& experiment, bool has_durable) {
+  std::vector<std::uint64_t> ticks;
+  if (experiment.only_measures) return ticks;
+  const auto crashed = planned_crashes(experiment, has_durable);
+  std::size_t number = crashed.size();
+  for (const auto& [tick, process] : crashed)
+    if (number-- <= kJudgedCrashes) ticks.push_back(tick);
+  return ticks;
+}
+
 void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
                              VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
   const ProtocolEntry& entry = find_protocol(experiment);
@@ -154,24 +172,21 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
   const char* const churned =
       entry.has_durable ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
   if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);
-  std::map<std::uint64_t, std::uint32_t, std::greater<>> crashed;
-  for (const faults::CrashFault& crash : experiment.faults.crashes)
-    if (crash.at_tick.count > 1 && makes_faulty(experiment, crash)) crashed[crash.at_tick.count] = crash.process.value;
+  const auto crashed = planned_crashes(experiment, entry.has_durable);
   name_unjudged(crashed.size(), result);
-  while (crashed.size() > kJudgedCrashes) crashed.erase(crashed.begin());
   Experiment earlier = experiment;
   earlier.precision.reset();
   earlier.properties.clear();
-  for (const PropertyInfo& property : entry.properties)
-    if (property.kind == PropertyKind::kAlways && is_wanted(experiment, property.name))
-      earlier.properties.emplace_back(property.name);
+  for (const PropertyVerdict& verdict : result.verdicts)
+    if (verdict.note.starts_with(kBrokenBeforeCrash)) earlier.properties.push_back(verdict.property);
   verb.runs = static_cast<std::uint64_t>(result.metrics.at("runs"));
   verb.sample_trace = false;
-  for (const auto& [tick, process] : crashed) {
+  for (const std::uint64_t tick : judged_crash_ticks(experiment, entry.has_durable)) {
     if (earlier.properties.empty() || exit_status(result) == kExitViolated) return;
-    std::erase_if(earlier.faults.crashes, [end = tick](const auto& crash) { return crash.at_tick.count >= end; });
+    const std::uint32_t process = crashed.at(tick);
+    std::erase_if(earlier.faults.crashes, [tick](const auto& crash) { return crash.at_tick.count >= tick; });
     erase_listed_crashes(earlier.document,
-                         [end = tick](const auto& crash) { return crash.value("at_tick", std::uint64_t{0}) >= end; });
+                         [tick](const auto& crash) { return crash.value("at_tick", std::uint64_t{0}) >= tick; });
     earlier.max_ticks = std::min(experiment.max_ticks, tick - 1);
     // A pause of no length keeps the run going until then.
     earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});

@@ -6,7 +6,10 @@
 
 namespace parley::cli {
 
-inline constexpr std::size_t kJudgedCrashes = 8;  // each costs the run again
+inline constexpr std::size_t kJudgedCrashes = 8;  // each costs a monitor, or a replay
+
+// The note of a simulation's `unknown`, until simulate_before_crashes() has a run that shows the violation.
+inline constexpr const char* kBrokenBeforeCrash = "broken before a planned crash, in a run without a trace";
 
 inline constexpr const char* kChurnedAreNotCorrect = "processes under churn do not count as correct";
 
@@ -22,7 +25,11 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);
 
-// The same for simulated runs, which are made again up to each such crash.
+// The ticks of the first kJudgedCrashes such crashes that the experiment plans, the latest first.
+std::vector<std::uint64_t> judged_crash_ticks(const Experiment& experiment, bool has_durable);
+
+// Simulated runs are watched up to each of those (net/sim/trusting_watch.hpp). If that has found a property broken,
+// this makes them again without the crash, so that the violation has a trace.
 void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
                              VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result);
 

@@ -46,6 +46,7 @@ sim::Options run_options(const Experiment& experiment, const Runnable& runnable,
   sim::Options options = environment_of(experiment);
   options.seed = seed;
   options.correct = runnable.correct;
+  options.trusted_until = runnable.trusted_until;
   options.judged = wanted_of(experiment, runnable.properties);
   options.max_ticks = experiment.max_ticks;
   options.min_ticks = least_ticks(experiment, runnable);

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <span>
+#include <vector>
 
 #include "experiment/experiment.hpp"
 #include "experiment/modules/protocol_entry.hpp"
@@ -21,6 +22,7 @@ struct Runnable {
   ProcessSet correct;
   std::function<sim::RunResult(const sim::Options&)> run;  // thread-safe
   PropertySet invariants = {};
+  std::vector<std::uint64_t> trusted_until = {};  // as in sim::Options
 };
 
 // The experiment's network, costs and timed faults.

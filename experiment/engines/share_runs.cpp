@@ -43,6 +43,7 @@ void walk_run(Run& run, const Each& each) {
   each(run.counters);
   each(run.warm_up);
   each(run.broken);
+  each(run.broken_before_crash);
   each(run.witnessed);
   each(run.tested);
   each(run.dormant_stops);

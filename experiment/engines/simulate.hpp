@@ -1,6 +1,7 @@
 // The verb `simulate`: independent seeded runs (runs.hpp) of the simulator.
 #pragma once
 
+#include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/runs.hpp"
 #include "experiment/modules/hot_loops.hpp"
@@ -35,7 +36,8 @@ VerbResult simulate(const Experiment& experiment, const VerbOptions& verb) {
   };
   const ProtocolFacts& facts = facts_of<P>(config.honest);
   return make_runs(experiment, verb,
-                   {facts.properties, process_count(config), Running::correct(config), simulator, facts.invariants()});
+                   {facts.properties, process_count(config), Running::correct(config), simulator, facts.invariants(),
+                    judged_crash_ticks(experiment, facts.has_durable)});
 }
 
 }  // namespace parley::cli

@@ -6,6 +6,7 @@
 
 #include <boost/math/distributions/students_t.hpp>
 
+#include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 
@@ -128,6 +129,7 @@ void RunTally::add(const sim::RunResult& run) {
     if (!violation_) violation_ = Violation{runs_, std::string(kHandlersReturn.name)};
   }
   tested_ = tested_ | run.tested;
+  broken_before_crash_ = broken_before_crash_ | run.broken_before_crash;
   missed_.add(run);
   add_metrics(run);
   chain_ = combine(chain_, run.trace_hash);
@@ -179,6 +181,8 @@ PropertyVerdict RunTally::judge(std::size_t index, bool stopped) const {
   if (seen.violated_in)
     return verdict(Verdict::kViolated,
                    fmt::format("in {} of {} runs, first in run {}", seen.violations, runs_, *seen.violated_in));
+  if (property.kind == PropertyKind::kAlways && broken_before_crash_.contains(index))
+    return verdict(Verdict::kUnknown, kBrokenBeforeCrash);
   if (property.kind == PropertyKind::kSometimes) {
     if (seen.witnesses == 0) return verdict(Verdict::kUnknown, "no run has shown it");
     return verdict(Verdict::kHolds, fmt::format("in {} of {} runs", seen.witnesses, runs_));

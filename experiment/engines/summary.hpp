@@ -85,6 +85,7 @@ class RunTally {
   std::span<const PropertyInfo> properties_;
   PropertySet invariants_;
   PropertySet tested_;  // by any run
+  PropertySet broken_before_crash_;  // the same
   MissedFaultTally missed_;
   std::string failure_;  // the first of a handler
   std::vector<Seen> seen_;

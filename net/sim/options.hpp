@@ -208,6 +208,7 @@ struct Options {
   bool may_take_long = false;      // then neither a long step nor a lack of memory is such a failure
   std::optional<ProcessingCosts> processing = {};
   std::uint64_t min_ticks = 0;  // before this tick, a run does not end for being fulfilled
+  std::vector<std::uint64_t> trusted_until = {};  // ticks of crashes (trusting_watch.hpp)
 
   bool takes_time() const { return crypto || processing; }
 
@@ -222,6 +223,17 @@ struct Options {
       }
     }
     return tick;
+  }
+
+  // When the partitions and pauses are over that begin after `tick` and within the run; 0 if there are none.
+  std::uint64_t end_of_faults_after(std::uint64_t tick) const {
+    std::uint64_t end = 0;
+    const auto await = [&](const auto& fault) {
+      if (fault.from_tick > tick && fault.from_tick <= max_ticks) end = std::max(end, fault.until_tick);
+    };
+    std::ranges::for_each(network.partitions, await);
+    std::ranges::for_each(pauses, await);
+    return end;
   }
 
   ProcessSet paused_at(std::uint64_t tick) const {

@@ -27,6 +27,7 @@
 #include "net/sim/run_result.hpp"
 #include "net/sim/step_watch.hpp"
 #include "net/sim/transit.hpp"
+#include "net/sim/trusting_watch.hpp"
 #include "protocols/core/coin_source.hpp"
 
 namespace parley::sim {
@@ -51,7 +52,8 @@ class Simulation {
         transit_(options_, n_, process_count(config), queue_, network_rng_, counters_),
         attendance_(options_, Rng::stream(options.seed, 2)),
         is_warm_(options.warm_up_ticks == 0),
-        watch_(config, options_) {
+        watch_(config, options_),
+        trusting_(config, options_) {
     if (options.takes_time() && scale_.is_fine())
       stepper_.set_signing_key(processors_.emplace(options_, n_, locals_.size()).key());
     if (options.network.receive_cap) backlog_.emplace(*options.network.receive_cap);
@@ -131,19 +133,11 @@ class Simulation {
     if (driver_ != nullptr) return ending = Ending::kFulfilled, driver_->is_done();
     const ProtocolFacts& facts = facts_of<P>(stepper_.config());
     if (!facts.has_timers || !attendance_.settled() || !fulfilled(monitor_, facts.properties)) return false;
-    if (queue_.now() < options_.min_ticks || awaits_fault()) return false;
+    if (queue_.now() < options_.min_ticks) return false;
+    // As a real run does, one that is fulfilled before a planned partition or pause lasts until that is over.
+    plan_end_ = std::max(plan_end_, options_.end_of_faults_after(queue_.now()));
+    if (queue_.now() < plan_end_) return false;
     return ending = Ending::kFulfilled, !tested_.empty();  // "if one delivers, all do" is fulfilled before it begins
-  }
-
-  // As a real run does, one that is fulfilled before a planned partition or pause lasts until that is over.
-  bool awaits_fault() {
-    const auto await = [this](const auto& fault) {
-      if (fault.from_tick > queue_.now() && fault.from_tick <= options_.max_ticks)
-        plan_end_ = std::max(plan_end_, fault.until_tick);
-    };
-    std::ranges::for_each(options_.network.partitions, await);
-    std::ranges::for_each(options_.pauses, await);
-    return queue_.now() < plan_end_;
   }
 
   // The queue may still hold alarms of timers that were cancelled.
@@ -164,6 +158,7 @@ class Simulation {
       warm_up_ = counters_;
       operations_.end_warm_up();
     }
+    if (trusting_.is_open()) trusting_.reach(scale_.whole_ticks(tick), locals_);
     queue_.take(tick, slot_);
     const std::uint64_t events = counters_.steps + counters_.lost;
     while (const auto plan = attendance_.take(tick)) come_or_go(*plan);
@@ -269,7 +264,10 @@ class Simulation {
   }
 
   bool is_watched() const { return __builtin_expect(watch_.is_due(counters_.steps), false); }
-  void begin(const world::Event<P>& event) { watch_.before(counters_.steps, event, locals_[event.process.value]); }
+  void begin(const world::Event<P>& event) {
+    watch_.before(counters_.steps, event, locals_[event.process.value]);
+    trusting_.before(counters_.steps, event, locals_);
+  }
 
   // The one step boundary: trace, hash, then the effects in order.
   template <class Q>
@@ -277,6 +275,7 @@ class Simulation {
                    const Message* message) {
     if (is_watched()) watch_.after(counters_.steps, now(), choices_, locals_, effects, transit_.next_sequence(self));
     watch_.note_sent(self, locals_[self.value], effects);
+    if (trusting_.is_open()) trusting_.after(counters_.steps, self, choices_, locals_, effects);
     progress_ = static_cast<std::uint32_t>(++counters_.steps);
     step_hash_ = hash_detail::mix(step_hash_, (queue_.now() << 8) ^ static_cast<std::uint64_t>(kind),
                                   0xa0761d6478bd642f ^ self.value);
@@ -338,7 +337,7 @@ class Simulation {
   }
 
   RunResult result(Ending ending) {
-    RunResult result{.ending = ending, .tested = tested_};
+    RunResult result{.ending = ending, .tested = tested_, .broken_before_crash = trusting_.reach(kNoLimit, locals_)};
     if (ending == Ending::kTime) counters_.ticks = options_.max_ticks;
     result.counters = scale_.in_ticks(counters_);
     result.warm_up = is_warm_ ? warm_up_ : counters_;
@@ -395,6 +394,7 @@ class Simulation {
   std::uint64_t step_hash_ = hash_detail::kSeedLow;
   std::uint32_t progress_ = 0;
   StepWatch<P> watch_;
+  TrustingWatch<P> trusting_;
 };
 
 }  // namespace parley::sim
