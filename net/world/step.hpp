@@ -114,9 +114,10 @@ class Stepper {
 
   // The same for engines in a hurry: a correct process of a wrapper steps without it, and `take` is given the effects
   // as they are, Effects<Honest>&, which are equal but for their timers (timer_of). Else Effects<P>&.
+  // As a call it would cost a small protocol 3% of its speed.
   template <class Take>
-  void deliver(ProcessId self, LocalState<P>& local, ProcessId from, const typename P::Message& message,
-               Choices& choices, Take&& take) {
+  [[gnu::always_inline]] void deliver(ProcessId self, LocalState<P>& local, ProcessId from,
+                                      const typename P::Message& message, Choices& choices, Take&& take) {
     if constexpr (kWraps) {
       if (typename Honest::State* state = P::correct_state(local.state)) [[likely]]
         return take(run(honest_effects_, self, local, choices, [&](Context<Honest>& context) {
