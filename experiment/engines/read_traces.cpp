@@ -113,7 +113,8 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
   merged.trace.violation = std::move(first.violation);
   const bool is_unwatched = !merged.trace.dates_crashes && std::ranges::all_of(traces, is_of_one_process);
   std::vector<NodeEnd> ends = is_unwatched ? take_ends(merged.trace) : std::vector<NodeEnd>();
-  const ProtocolEntry& entry = find_protocol(experiment_of(merged.trace, files.front()));
+  const Experiment recorded = experiment_of(merged.trace, files.front());
+  const ProtocolEntry& entry = find_protocol(recorded);
   for (world::Trace& trace : traces)
     if (!merged.trace.failure) merged.trace.failure = std::move(trace.failure);
   if (merged.trace.failure) {

@@ -11,7 +11,7 @@ void start_host(const std::filesystem::path& file);
 const Schema& hosted_schema();
 
 // Fails as a handler in C++ would if the call did. The outcome is valid until this thread's next call.
-const Outcome& call_host(Call call);
+[[gnu::no_dangling]] const Outcome& call_host(Call call);
 const Outcome& call_host(KeptCall& kept);
 
 // Tests the fingerprints by which kept nodes were merged. Returns whether there are any. Throws InputError.

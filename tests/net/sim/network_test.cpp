@@ -113,16 +113,11 @@ TEST(Operations, TakeTheTicksBetweenTheirOutputs) {
   network.latency = {LatencyKind::kUniform, 1, 20};
   const RunResult run = run_of<raft::Protocol>(three(), network, 3);
   ASSERT_EQ(run.counters.operations, 10U);
-  std::uint64_t ticks = 0;
   std::uint64_t begun = 0;
   std::size_t outputs = 0;
   for (const world::TraceStep& step : run.trace->steps) {
     outputs += step.outputs.size();
-    if (step.process != 3) continue;
-    for (std::size_t index = 0; index < step.outputs.size(); ++index) {
-      ticks += step.tick;  // of the client: asked, told, asked, told, ...
-      begun += 1;
-    }
+    if (step.process == 3) begun += step.outputs.size();  // of the client: asked, told, asked, told, ...
   }
   EXPECT_EQ(outputs, run.counters.outputs);
   EXPECT_EQ(begun, 20U);
