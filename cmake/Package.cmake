@@ -6,6 +6,7 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "testbed for distributed protocols")
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR})
 set(CPACK_STRIP_FILES ON)
 set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/cmake/DebianPolicy.cmake)
+set(CPACK_PARLEY_COMPILER ${CMAKE_CXX_COMPILER})  # for that script
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
@@ -14,8 +15,8 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS_PRIVATE_DIRS ${PROJECT_BINARY_DIR}/whole)
 set(CPACK_DEBIAN_MAIN_PACKAGE_NAME parley)
 set(CPACK_DEBIAN_MAIN_DESCRIPTION "Explores, simulates, attacks and deploys one implementation of a protocol.")
 # Apart from the studies, what the user's own protocol and its tests need.
-string(JOIN ", " CPACK_DEBIAN_MAIN_PACKAGE_RECOMMENDS parley-studies g++ "libboost1.81-dev | libboost-dev (>= 1.81)"
-       nlohmann-json3-dev libfmt-dev librapidcheck-dev cmake python3)
+string(JOIN ", " CPACK_DEBIAN_MAIN_PACKAGE_RECOMMENDS parley-studies "g++ (>= 4:16)" "cmake (>= 4.4)"
+       "libboost1.81-dev | libboost-dev (>= 1.81)" nlohmann-json3-dev libfmt-dev librapidcheck-dev python3)
 set(CPACK_DEBIAN_MAIN_PACKAGE_SUGGESTS "golang-go, cargo")
 
 set(CPACK_DEBIAN_STUDIES_DESCRIPTION "Parley's studies, which check the claims of research papers.")

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Packs a build as a relocatable archive and as a wheel: archive.py BUILD_FOLDER. `tools/release.sh archive` runs it.
 
-Both carry the libraries that Parley links, with their licences, except the runtimes of C and C++ (decision 35).
+Both carry the libraries that Parley links, with their licences, except the C library (decision 35).
 """
 
 import argparse
@@ -16,7 +16,8 @@ from pathlib import Path
 import tomllib
 
 SOURCE = Path(__file__).resolve().parents[1]
-RUNTIME_PACKAGES = {"libc6", "libgcc-s1", "libstdc++6"}
+# The compiler need not be the distribution's, so its runtimes may belong to no package.
+COMPILER_RUNTIMES = {"libgcc_s.so.1", "libstdc++.so.6"}
 LAUNCHER = '''"""Starts the program that this wheel holds."""
 
 import os
@@ -58,9 +59,17 @@ def add_libraries(root: Path) -> None:
     (private / "system").mkdir()
     index = ["Libraries in lib/parley/system, each with its Debian package, source package and version:"]
     for library in sorted({Path(path) for path in re.findall(r"=> (/.*) \(", linked)}):
-        if library.is_relative_to(root) or (package := package_of(library)) in RUNTIME_PACKAGES:
+        if library.is_relative_to(root):
             continue
-        output_of("patchelf", "--set-rpath", "$ORIGIN", shutil.copy(library, private / "system"))
+        package = None if library.name in COMPILER_RUNTIMES else package_of(library)
+        if package == "libc6":
+            continue
+        copy = shutil.copy(library, private / "system")
+        output_of("strip", "--strip-debug", copy)
+        output_of("patchelf", "--set-rpath", "$ORIGIN", copy)
+        if package is None:
+            index.append(f"{library.name} from GCC: GPL-3 with the GCC Runtime Library Exception 3.1")
+            continue
         shutil.copy(f"/usr/share/doc/{package}/copyright", licences / f"{package}.copyright")
         origin = output_of("dpkg-query", "-W", "-f", "${source:Package} ${source:Version}", package)
         index.append(f"{library.name} {package} {origin}")
