@@ -4,13 +4,13 @@ channels:
   - conda-forge
 dependencies:
   # Tools. Node.js brings npm, which fetches the grammar of TLA+.
-  - gxx >=12
+  - gxx >=16
   - binutils
-  - cmake >=3.25
+  - cmake >=4.4
   - ninja
   - ccache
   - pkg-config
-  - nodejs
+  - nodejs >=26
   - python >=3.11
   # Libraries
   - libboost-headers >=1.81

@@ -35,6 +35,10 @@ function(parley_add_protocol name)
   target_include_directories(${runtime} ${scope} ${CMAKE_CURRENT_SOURCE_DIR})
   target_link_libraries(${name} ${scope} Parley::parley ${ARG_LIBRARIES})
   target_link_libraries(${runtime} ${scope} Parley::runtime ${ARG_LIBRARIES})
+  if(NOT DEFINED CMAKE_CXX_STANDARD)  # as --source compiles it
+    target_compile_features(${name} ${scope} cxx_std_23)
+    target_compile_features(${runtime} ${scope} cxx_std_23)
+  endif()
   if(schemas)
     # Shared, because Protobuf aborts if the module and its probe both register a file.
     find_package(Protobuf REQUIRED)

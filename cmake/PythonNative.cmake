@@ -3,7 +3,6 @@
 file(GLOB native_sources CONFIGURE_DEPENDS python/native/*.cpp)
 parley_together(compiled python_native ${native_sources})
 add_library(parley_python_native MODULE EXCLUDE_FROM_ALL ${compiled})
-target_compile_features(parley_python_native PRIVATE cxx_std_20)
 target_include_directories(parley_python_native PRIVATE ${PROJECT_SOURCE_DIR})
 target_compile_options(parley_python_native PRIVATE $<TARGET_PROPERTY:parley_options,INTERFACE_COMPILE_OPTIONS> -O2
                                                     -fvisibility=hidden -fno-plt -fno-sanitize=all)

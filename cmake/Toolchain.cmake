@@ -1,4 +1,10 @@
-# Warnings, linker and sanitizers for every target of the project.
+# The compiler, warnings, linker and sanitizers for every target of the project.
+if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16) OR
+   (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 22))
+  message(FATAL_ERROR "Parley needs GCC 16 or Clang 22, but ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+                      "Name another compiler in CXX, and configure with --fresh.")
+endif()
+
 add_library(parley_options INTERFACE)
 target_include_directories(parley_options INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released)
 target_compile_definitions(parley_options INTERFACE PARLEY_VERSION="${PROJECT_VERSION}")
@@ -12,15 +18,10 @@ target_compile_options(parley_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor
   -Woverloaded-virtual $<$<BOOL:${PARLEY_WERROR}>:-Werror>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 reports false positives inside the standard library and Boost at -O2 and above.
+  # GCC reports false positives inside the standard library and Boost at -O2 and above.
   target_compile_options(parley_options INTERFACE
     -Wno-maybe-uninitialized -Wno-stringop-overflow -Wno-array-bounds -Wno-restrict -Wno-dangling-pointer
     -Wno-free-nonheap-object -Wno-error=null-dereference)
-endif()
-
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 18 AND NOT PARLEY_FUZZ)
-  message(WARNING "Clang before 18 cannot tell the names of fields, so experiments cannot set parameters. "
-                  "Use GCC 12 or later, or Clang 18 or later.")
 endif()
 
 find_program(PARLEY_MOLD mold)

@@ -11,9 +11,7 @@ file(WRITE ${CMAKE_BINARY_DIR}/adapters.txt "") # Parley finds the programs by t
 
 # Libraries write whole structs to messages and files. What the stack has left in their padding would differ each time.
 function(parley_fill_variables target)
-  if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12)
-    target_compile_options(${target} PRIVATE -ftrivial-auto-var-init=pattern)
-  endif()
+  target_compile_options(${target} PRIVATE -ftrivial-auto-var-init=pattern)
 endfunction()
 
 # With DWARF 5, addr2line 2.40 puts the lines of a header's functions into the file that includes it.

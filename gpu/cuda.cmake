@@ -35,12 +35,29 @@ foreach(newer sm_100 sm_120)
     string(APPEND architectures ,${newer})
   endif()
 endforeach()
+# nvcc refuses a GCC that is newer than it knows, and has no C++23. So the kernels, and the headers that they include,
+# are C++20 and go through the newest GCC that it accepts. They link with the rest, since the ABI is the same.
+set(PARLEY_CUDA_HOST_COMPILER "" CACHE FILEPATH "The compiler for nvcc; empty: the newest GCC that it accepts")
+set(host ${PARLEY_CUDA_HOST_COMPILER})
+if(NOT host)
+  foreach(candidate ${CMAKE_CXX_COMPILER} g++-15 g++-14 g++-13 g++-12)
+    execute_process(COMMAND ${PARLEY_NVCC} -ccbin ${candidate} -E -x cu /dev/null RESULT_VARIABLE status
+                    OUTPUT_QUIET ERROR_QUIET)
+    if(status STREQUAL 0)
+      set(host ${candidate})
+      break()
+    endif()
+  endforeach()
+endif()
+if(NOT host)  # the trial below then shows nvcc's reason
+  set(host ${CMAKE_CXX_COMPILER})
+endif()
 # ccache takes the short form -gencode for a request of debug information, and then misses in every other folder.
-set(nvcc ${CMAKE_CXX_COMPILER_LAUNCHER} ${PARLEY_NVCC} -ccbin ${CMAKE_CXX_COMPILER} -std=c++20 -O3
+set(nvcc ${CMAKE_CXX_COMPILER_LAUNCHER} ${PARLEY_NVCC} -ccbin ${host} -std=c++20 -O3
     --expt-relaxed-constexpr -Xcompiler -fPIC --generate-code=arch=compute_75,code=[${architectures},compute_75]
     -I${PROJECT_SOURCE_DIR})
 # Only a success is remembered, so that a repair takes effect.
-if(NOT "${PARLEY_WORKING_NVCC}" STREQUAL "${PARLEY_NVCC} ${architectures}")
+if(NOT "${PARLEY_WORKING_NVCC}" STREQUAL "${PARLEY_NVCC} ${host} ${architectures}")
   execute_process(
     COMMAND ${nvcc} -c ${PROJECT_SOURCE_DIR}/bench/gpu/field_cost.cu -o ${CMAKE_CURRENT_BINARY_DIR}/tried.o
     RESULT_VARIABLE status OUTPUT_VARIABLE output ERROR_VARIABLE output TIMEOUT 300)
@@ -49,7 +66,7 @@ if(NOT "${PARLEY_WORKING_NVCC}" STREQUAL "${PARLEY_NVCC} ${architectures}")
                     "configure again, or set PARLEY_CUDA to OFF.\n${output}")
     return()
   endif()
-  set(PARLEY_WORKING_NVCC "${PARLEY_NVCC} ${architectures}" CACHE INTERNAL "The nvcc that has compiled a kernel")
+  set(PARLEY_WORKING_NVCC "${PARLEY_NVCC} ${host} ${architectures}" CACHE INTERNAL "The nvcc that has compiled a kernel")
 endif()
 
 # What ptxas says of registers is kept for tests/gpu/cuda_budget_test.cpp. The PTX stays uncompressed, so that the tests

@@ -8,7 +8,7 @@ parley=$(realpath "${1:-$root/build/parley}")
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
-export PARLEY_CXX=${PARLEY_CXX:-clang++-19} PARLEY_CACHE=$folder/cache
+export PARLEY_CXX=${PARLEY_CXX:-clang++-22} PARLEY_CACHE=$folder/cache
 
 "$parley" new demo
 "$parley" explore demo/experiment.json --source demo --partial-order

@@ -70,7 +70,7 @@ mkdir "$units/generated"
 for schema in tests/parley/all_fields.proto tests/targets/compiled/wire/wire.proto; do
   protoc -I "$(dirname "$schema")" --cpp_out="$units/generated" "$schema"
 done
-flags=(-std=c++20 -isystem "$units/generated" -isystem build/unpacked/usr/include -w -fno-caret-diagnostics
+flags=(-std=c++23 -isystem "$units/generated" -isystem build/unpacked/usr/include -w -fno-caret-diagnostics
   -I. -Iexamples/starter -Ibuild/released -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"')
 [[ $(uname -m) != x86_64 ]] || flags+=(-mavx2) # for the vector kernels
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # saves clang-tidy a fifth of its time

@@ -67,7 +67,7 @@ step_benchmarks() {
 }
 
 step_clang() {
-  parley_install clang-19
+  parley_install clang-22
   parley_build parley
   tools/check_clang.sh
 }
@@ -99,8 +99,8 @@ step_sanitizers() {
 }
 
 step_fuzz() {
-  parley_install clang-19 libclang-rt-19-dev
-  PATH=/usr/lib/llvm-19/bin:$PATH tools/sanitize.sh fuzz
+  parley_install clang-22 libclang-rt-22-dev
+  PATH=/usr/lib/llvm-22/bin:$PATH tools/sanitize.sh fuzz
 }
 
 (($# > 0)) || set -- tests lint packages archive minimal fetched site benchmarks clang newest sanitizers fuzz

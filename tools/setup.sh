@@ -1,10 +1,10 @@
 # Sourced by ./run, ./test and .ci/run from the repository root. Installs what is missing, and configures and builds
-# build/. Packages come from apt (Debian 12, Ubuntu 24.04 and later) or, where that cannot serve, from conda-forge.
+# build/. Packages come from apt if the system has or offers GCC 16 and CMake 4.4, and otherwise from conda-forge.
 # It removes nothing of the user's, and does nothing that is done already.
 # shellcheck shell=bash
 
 parley_packages=(
-  g++ cmake ninja-build ccache mold pkg-config
+  libc6-dev ninja-build ccache mold pkg-config
   libz3-dev libcadical-dev libsodium-dev libprotobuf-dev protobuf-compiler libseccomp-dev
   librapidcheck-dev libgtest-dev libbenchmark-dev python3-jsonschema
   nlohmann-json3-dev libcli11-dev libfmt-dev libspdlog-dev libpugixml-dev libyaml-dev zlib1g-dev cvc5
@@ -13,9 +13,9 @@ parley_packages=(
 
 # Tests that need these are skipped without them: a browser, for the page of explore --serve; the libraries
 # of docs/libraries.md; the runtimes of nodes in other languages; a debugger; an SSH server and ip, for hosts in
-# network namespaces; a compiler that is too old; what builds and tests the Python package.
-parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby nodejs openssh-server iproute2
-  nftables fish tcsh clang-14 python3-pytest python3-hypothesis python3-pip python3-setuptools python3-wheel)
+# network namespaces; what builds and tests the Python package.
+parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby openssh-server iproute2
+  nftables fish tcsh python3-pytest python3-hypothesis python3-pip python3-setuptools python3-wheel)
 
 parley_environment=() # CMake's options for a conda environment
 parley_advice="With micromamba, mamba or conda on the path, this command installs all it needs in build/, without root."
@@ -52,6 +52,18 @@ parley_missing_boost() {
   version=${version##*$'\n'}
   [[ ${version:-0} -lt 108100 ]] || return 0
   if parley_offers libboost-dev 1.81; then echo libboost-dev; else echo libboost1.81-dev; fi
+}
+
+declare -A parley_least_release=([g++]=16 [cmake]=4.4)
+
+# Prints those of these tools that are not on the path in that release or a later one.
+parley_outdated_tools() {
+  local tool least
+  for tool in g++ cmake; do
+    least=${parley_least_release[$tool]}
+    [[ $("$tool" --version 2>/dev/null) =~ \ ([0-9]+\.[0-9]+)\.[0-9] &&
+      $(printf '%s\n' "$least" "${BASH_REMATCH[1]}" | sort -V) == "$least"$'\n'* ]] || echo "$tool"
+  done
 }
 
 parley_tell_optional() {
@@ -116,22 +128,26 @@ parley_apt_beside() {
   ((${#harmless[@]} == 0)) || parley_apt "${harmless[@]}"
 }
 
+parley_missing_for_build() { parley_outdated_tools && parley_missing "${parley_packages[@]}" && parley_missing_boost; }
+
 # Makes the build's packages present, or prints why apt cannot.
 parley_install_by_apt() {
+  local tool
   local -a missing
   command -v dpkg-query >/dev/null || { echo "this system has no apt" && return 1; }
-  mapfile -t missing < <(parley_missing "${parley_packages[@]}" && parley_missing_boost)
+  mapfile -t missing < <(parley_missing_for_build)
   ((${#missing[@]} > 0)) || return 0
   if ! parley_may_be_root; then
     echo "installing needs root, as in: apt-get install ${missing[*]}"
     return 1
   fi
   parley_update_index >&2
-  if ! parley_offers cmake 3.25 || ! parley_offers g++ 12; then
-    echo "apt offers no CMake 3.25 with GCC 12 here, so the distribution is too old or its package index is missing"
+  for tool in $(parley_outdated_tools); do
+    parley_offers "$tool" "${parley_least_release[$tool]}" && continue
+    echo "apt offers no $tool ${parley_least_release[$tool]}, so the distribution is too old or its index is missing"
     return 1
-  fi
-  mapfile -t missing < <(parley_missing "${parley_packages[@]}" && parley_missing_boost) # the index may have been empty
+  done
+  mapfile -t missing < <(parley_missing_for_build) # the index may have been empty
   parley_apt_beside "${missing[@]}" >&2 || { echo "apt-get could not install: ${missing[*]}" && return 1; }
 }
 
@@ -158,10 +174,11 @@ parley_use_environment() {
   parley_environment=(-DCMAKE_PREFIX_PATH="$PWD/$1" -DCMAKE_CXX_COMPILER="$PWD/$1/bin/g++" -DPARLEY_MPI=OFF)
 }
 
-# Prints the build's tools that are not on the path. CMake finds out about the libraries.
+# Prints the build's tools that are not on the path, or too old. CMake finds out about the libraries.
 parley_missing_tools() {
   local tool
-  for tool in g++ cmake ninja protoc pkg-config; do command -v "$tool" >/dev/null || printf ' %s' "$tool"; done
+  for tool in $(parley_outdated_tools); do printf ' %s' "$tool"; done
+  for tool in ninja protoc pkg-config; do command -v "$tool" >/dev/null || printf ' %s' "$tool"; done
 }
 
 # parley_install [PACKAGE...]: what the build needs, and these packages of the distribution.
@@ -230,11 +247,19 @@ parley_install_linters() {
   "$conda" create -q -y -p "$PWD/build/ruff" -c conda-forge ruff
 }
 
+# CMake keeps the compiler that it first found, so a build folder of an earlier release would stay with an old one.
+parley_forget_old_compiler() {
+  grep -qsE 'set\(CMAKE_CXX_COMPILER_VERSION "1[0-5]\.' build/CMakeFiles/*/CMakeCXXCompiler.cmake || return 0
+  parley_say "build/ was made with a compiler that is too old, so it is configured afresh, with the default options"
+  rm -rf build/{CMakeCache.txt,CMakeFiles,build.ninja}
+}
+
 # parley_configure [OPTION...]
 # shellcheck disable=SC2120
 parley_configure() {
   mkdir -p build
   parley_install_grammar
+  parley_forget_old_compiler
   cmake --preset release "${parley_environment[@]}" "$@" >build/configure.log 2>&1 || {
     cat build/configure.log >&2
     [[ -d build/environment ]] || parley_say "if a library is missing: $parley_advice Set PARLEY_SETUP=conda for that."
@@ -253,6 +278,7 @@ parley_jobs() {
 # parley_build TARGET...: Ninja configures again when a CMake file changed; a half-made build folder has no
 # build.ninja.
 parley_build() {
+  parley_forget_old_compiler
   if [[ -f build/build.ninja ]]; then parley_install_grammar; else parley_configure; fi
   # The program takes this lock when it builds a part on first use. Two builds in one tree would corrupt it.
   mkdir -p build/modules

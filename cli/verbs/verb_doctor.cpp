@@ -73,7 +73,8 @@ std::string remedy_for_compiler() {
   for (const char* header : {"boost/unordered/unordered_flat_map.hpp", "fmt/format.h", "nlohmann/json.hpp"})
     words.insert(words.end(), {"-include", header});
   words.insert(words.end(), {"-c", "-x", "c++", "/dev/null", "-o", "/dev/null"});
-  return unless_it_runs(words, words.front() + " fails; it needs g++, libfmt-dev, nlohmann-json3-dev and Boost 1.81");
+  return unless_it_runs(words,
+                        words.front() + " fails; it needs GCC 16, libfmt-dev, nlohmann-json3-dev and Boost 1.81");
 }
 
 std::string remedy_for_tracer() {

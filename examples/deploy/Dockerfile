@@ -1,9 +1,11 @@
 # docker build -t parley -f examples/deploy/Dockerfile .
 # Builds the Debian package and installs it, so the image has exactly the libraries that the program links.
 FROM debian:12 AS build
-COPY tools/setup.sh /parley/tools/setup.sh
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY tools/setup.sh tools/container_toolchain.sh /parley/tools/
 WORKDIR /parley
-RUN apt-get update && bash -c 'set -e; source tools/setup.sh; parley_install'
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates && tools/container_toolchain.sh
+RUN bash -c 'set -e; source tools/setup.sh; parley_install'
 COPY . /parley
 RUN bash -c 'set -e; source tools/setup.sh; parley_build parley_dist' && cpack --config build/CPackConfig.cmake
 

@@ -1,6 +1,6 @@
 # Only the property test needs CMake; `parley VERB .` compiles the protocol by itself.
 #   cmake -B build && cmake --build build && ctest --test-dir build
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(starter LANGUAGES CXX)
 
 find_package(Parley REQUIRED)

@@ -10,6 +10,7 @@
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/tool.hpp"
 #include "support/environment.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 namespace {
@@ -23,11 +24,22 @@ std::string identity_on_path(const std::string& program) {
   return {};
 }
 
+// The same bounds as in cmake/Toolchain.cmake. Clang also defines __GNUC__, as 4.
+bool is_supported(const std::vector<std::string>& macros) {
+  const auto is_at_least = [&](std::string_view definition, int least) {
+    return std::ranges::any_of(macros, [&](const std::string& macro) {
+      return macro.starts_with(definition) && std::stoi(macro.substr(definition.size())) >= least;
+    });
+  };
+  return is_at_least("#define __GNUC__ ", 16) || is_at_least("#define __clang_major__ ", 22);
+}
+
 }  // namespace
 
 Toolchain describe_toolchain(std::vector<std::string> command) {
   command.insert(command.end(), {"-E", "-dM", "-v", "-x", "c++", "/dev/null"});
-  std::istringstream lines(tool_output(command, command.front() + " is not a supported compiler; use GCC 12 or later"));
+  const std::string refusal = command.front() + " is not a supported compiler; use GCC 16 or Clang 22 (PARLEY_CXX)";
+  std::istringstream lines(tool_output(command, refusal));
   std::vector<std::string> parts{identity_on_path(command.front()), identity_on_path("as"), identity_on_path("ld")};
   // The report shows the effect of CPATH, GCC_EXEC_PREFIX and the like, but not of these.
   for (const char* name : {"LIBRARY_PATH", "LD_RUN_PATH", "SOURCE_DATE_EPOCH"}) parts.push_back(variable_or(name));
@@ -43,6 +55,7 @@ Toolchain describe_toolchain(std::vector<std::string> command) {
       parts.push_back(file_identity(program));
     }
   }
+  if (!is_supported(macros)) throw EnvironmentError(refusal);
   std::ranges::sort(macros);
   toolchain.macros = digest_of(macros);
   toolchain.identity = digest_of({digest_of(parts), toolchain.macros});

@@ -39,10 +39,6 @@ std::size_t read_word(const Place& place, const std::vector<std::string>& words)
 
 void check_members(const Place& place, const std::vector<std::string_view>& known) {
   if (!place.json().is_object()) place.fail("expected an object");
-  if (!place.json().empty() && !known.empty() && known.front().starts_with('#'))  // see field_name
-    place.fail(
-        "the protocol was built with an unsupported compiler: Clang before 18 cannot name parameters; "
-        "use GCC 12 or later (PARLEY_CXX, or CXX for CMake)");
   for (const auto& [name, unused] : place.json().items())
     if (std::find(known.begin(), known.end(), name) == known.end())
       Place(unused, place.file(), place.path() + "/" + name)

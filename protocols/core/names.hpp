@@ -1,8 +1,5 @@
 // Names of types, fields and enumerators, read from the compiler, so that printing needs no registration that could
 // forget one.
-//
-// Field names need template arguments that refer to a subobject: GCC 11, Clang 18. Older Clang (the fuzzing and
-// clang-tidy builds) sees fields as #0, #1, ...; nothing but printing depends on a name.
 #pragma once
 
 #include <array>
@@ -103,19 +100,14 @@ constexpr std::string_view field_name() {
 #endif
 template <class T, std::size_t Index>
 constexpr std::string_view field_name() {
-#if defined(__clang__) && __clang_major__ < 18
-  constexpr std::array<std::string_view, 10> digits{"#0", "#1", "#2", "#3", "#4", "#5", "#6", "#7", "#8", "#9"};
-  return digits[Index % digits.size()];
-#else
   return detail::after_last_colon(detail::strip_closing(
       detail::argument_of(detail::pretty_value<&boost::pfr::get<Index>(detail::instance<T>.value)>())));
-#endif
 }
 #ifdef __clang__
 #pragma clang diagnostic pop
 #endif
 
-// C++20 cannot list an enumeration, but it can tell whether a value has a name. So many values are tried: all of a
+// C++23 cannot list an enumeration, but it can tell whether a value has a name. So many values are tried: all of a
 // byte. A wider enumeration is known whole only from its author's enumerators_of(E), or from its Definition.
 inline constexpr std::size_t kEnumeratorLimit = 256;
 

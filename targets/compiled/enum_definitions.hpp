@@ -1,4 +1,4 @@
-// Finds the enumerators of a protocol's enumerations, which C++20 cannot list (protocols/core/names.hpp). Only their
+// Finds the enumerators of a protocol's enumerations, which C++23 cannot list (protocols/core/names.hpp). Only their
 // names are read from the source. The compiler matches each list to its type and computes the values.
 #pragma once
 

@@ -50,7 +50,7 @@ class Script(unittest.TestCase):
     def configure(self, cases):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(SCRIPT.parents[1], self.root / "tools")
-        lines = ["cmake_minimum_required(VERSION 3.25)", "project(sample NONE)", "enable_testing()"]
+        lines = ["cmake_minimum_required(VERSION 4.4)", "project(sample NONE)", "enable_testing()"]
         for name, command in cases.items():
             lines.append(f"add_test({name} ../tools/run_test.sh . {name} sh -c [[echo {name} >>../ran; {command}]])")
             lines.append(f"set_tests_properties({name} PROPERTIES LABELS all)")

@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
-REAL = ("bash", "sh", "sed", "awk", "grep", "env", "mkdir", "xargs", "cat", "rm", "cp", "id", "flock")
+REAL = ("bash", "sh", "sed", "awk", "grep", "env", "mkdir", "xargs", "cat", "rm", "cp", "id", "flock", "sort")
 # Has every package but those in the file `absent`.
 DPKG_QUERY = 'shift 3; for name; do grep -qxF "$name" absent || echo "installed $name"; done'
 # The package `newer` conflicts with the user's `older`.
@@ -72,6 +72,41 @@ class Setup(unittest.TestCase):
         self.mock("dpkg", "exit 1")
         self.assertIn("too old", self.call(2, "parley_install"))
         self.assertFalse((self.folder / "installed").exists())
+
+    def test_tools_count_from_their_least_release(self):
+        for compiler, cmake, outdated in (
+            ("(Debian 12.2.0-14) 12.2.0", "3.25.1", "g++\ncmake\n"),
+            ("(GCC) 15.9.0", "4.4.0", "g++\n"),
+            ("(conda-forge gcc 16.2.0-7) 16.2.0", "4.3.4", "cmake\n"),
+            ("(GCC) 16.0.1", "4.10.0", ""),
+        ):
+            self.mock("g++", f"echo 'g++ {compiler}'")
+            self.mock("cmake", f"echo 'cmake version {cmake}'")
+            self.assertEqual(self.call(0, "parley_outdated_tools"), outdated)
+
+    def test_current_tools_need_none_from_the_distribution(self):
+        self.debian("ninja-build", "g++", "cmake")
+        self.mock("g++", "echo 'g++ (GCC) 16.2.0'")
+        self.mock("cmake", "echo 'cmake version 4.4.4'")
+        self.call(0, "parley_missing_boost() { :; }; parley_install")
+        self.assertRegex((self.folder / "installed").read_text(), r"=120 ninja-build\n\Z")
+
+    def test_an_old_compiler_is_replaced_from_conda_although_all_packages_are_there(self):
+        self.debian()
+        self.mock("g++", "echo 'g++ (Debian 12.2.0-14) 12.2.0'")
+        self.mock("mamba", CONDA)
+        said = self.call(0, 'parley_install; echo "${parley_environment[@]}"')
+        self.assertIn("apt offers no g++ 16", said)
+        self.assertIn("build/environment/bin/g++", said)
+
+    def test_only_a_build_folder_of_an_old_compiler_is_configured_afresh(self):
+        record = self.folder / "build/CMakeFiles/3.25.1/CMakeCXXCompiler.cmake"
+        record.parent.mkdir(parents=True)
+        for release, is_kept in (("16.2.0", True), ("12.2.0", False)):
+            record.write_text(f'set(CMAKE_CXX_COMPILER_VERSION "{release}")\n')
+            (self.folder / "build/CMakeCache.txt").touch()
+            self.call(0, "parley_forget_old_compiler")
+            self.assertEqual((self.folder / "build/CMakeCache.txt").exists(), is_kept)
 
     def test_the_environment_is_made_once_for_each_list_of_packages(self):
         self.mock("mamba", CONDA)

@@ -8,15 +8,18 @@
 
 #include "support/check.hpp"
 
-// The specialisations below rely on the library's private names, which change in GCC 15.
-#if defined(_GLIBCXX_RELEASE) && _GLIBCXX_RELEASE <= 14
+// The specialisations below rely on private names that libstdc++ has since GCC 15. Its ABI fixes them, so there is no
+// upper bound, which would turn the check off in silence.
+#if !defined(_GLIBCXX_RELEASE) || _GLIBCXX_RELEASE < 15
+#error "Parley needs the C++ library of GCC 16"
+#endif
 
 // NOLINTBEGIN(*-reserved-identifier,cert-dcl*,readability-identifier-naming,*-explicit-*,*-downcast)
 namespace parley::faults {
 
-// `Element` and `Node` are both const, or neither.
-template <class Self, class Element, class Node>
+template <class Self, class Element>
 struct CheckedTreeIterator {
+  using Node = std::_Rb_tree_node_base;
   using iterator_category = std::bidirectional_iterator_tag;
   using difference_type = std::ptrdiff_t;
   using value_type = std::remove_const_t<Element>;
@@ -31,8 +34,7 @@ struct CheckedTreeIterator {
     const Node* parent = _M_node->_M_parent;
     check(_M_node->_M_color != std::_S_red || (parent != nullptr && parent->_M_parent != _M_node),
           "end() of a map or set is dereferenced, as after a find() that found nothing");
-    using Full = std::_Rb_tree_node<value_type>;
-    return static_cast<std::conditional_t<std::is_const_v<Node>, const Full, Full>*>(_M_node)->_M_valptr();
+    return static_cast<std::_Rb_tree_node<value_type>*>(_M_node)->_M_valptr();
   }
   Element& operator*() const noexcept { return *operator->(); }
 
@@ -53,24 +55,16 @@ struct CheckedTreeIterator {
 
 template <class T>
 requires std::is_object_v<T>
-struct std::_Rb_tree_iterator<T> : parley::faults::CheckedTreeIterator<_Rb_tree_iterator<T>, T, _Rb_tree_node_base> {
+struct std::_Rb_tree_iterator<T> : parley::faults::CheckedTreeIterator<_Rb_tree_iterator<T>, T> {
   _Rb_tree_iterator() = default;
   explicit _Rb_tree_iterator(_Rb_tree_node_base* node) noexcept { this->_M_node = node; }
 };
 
 template <class T>
 requires std::is_object_v<T>
-struct std::_Rb_tree_const_iterator<T>
-    : parley::faults::CheckedTreeIterator<_Rb_tree_const_iterator<T>, const T, const _Rb_tree_node_base> {
+struct std::_Rb_tree_const_iterator<T> : parley::faults::CheckedTreeIterator<_Rb_tree_const_iterator<T>, const T> {
   _Rb_tree_const_iterator() = default;
-  explicit _Rb_tree_const_iterator(const _Rb_tree_node_base* node) noexcept { this->_M_node = node; }
+  explicit _Rb_tree_const_iterator(_Rb_tree_node_base* node) noexcept { this->_M_node = node; }
   _Rb_tree_const_iterator(const _Rb_tree_iterator<T>& other) noexcept { this->_M_node = other._M_node; }
-
-  _Rb_tree_iterator<T> _M_const_cast() const noexcept {
-    using Unspecialised = _Rb_tree_const_iterator<void()>;
-    return _Rb_tree_iterator<T>(Unspecialised(this->_M_node)._M_const_cast()._M_node);
-  }
 };
 // NOLINTEND(*-reserved-identifier,cert-dcl*,readability-identifier-naming,*-explicit-*,*-downcast)
-
-#endif

@@ -1,4 +1,4 @@
-// Reads the control-flow graphs that GCC 12 and later write beside an instrumented object (.gcno).
+// Reads the control-flow graphs that GCC writes beside an instrumented object (.gcno).
 #pragma once
 
 #include <cstdint>

@@ -98,7 +98,7 @@ Probe::Probe(const std::filesystem::path& file, const ProtocolTable& table) : fi
   const char* compiled_in = load_private_copy(file).folder;
   const std::filesystem::path folder = source_folder_of(file, compiled_in);
   const auto graphs = parse_notes(read_file(notes), compiled_in);
-  if (!graphs) throw EnvironmentError(notes + " holds no coverage notes of GCC 12 or later");
+  if (!graphs) throw EnvironmentError(notes + " holds no coverage notes of GCC");
   for (const FlowGraph& graph : *graphs) add_function(graph);
   if (folder.is_absolute()) words_ = words_in_source(folder, lines_);  // that of a built-in protocol is relative
   add_copy();

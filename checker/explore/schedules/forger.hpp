@@ -12,7 +12,7 @@
 
 namespace parley::explore::schedules {
 
-// As std::less, for which GCC 12 gives a false warning.
+// As std::less, for which GCC gives a false warning.
 struct EncodingOrder {
   static std::string_view view(const Bytes& bytes) {
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};

@@ -1,4 +1,4 @@
-// Looks into aggregates. Include Boost.PFR through this header, which keeps it from crashing GCC 12.
+// Looks into aggregates. Include Boost.PFR through this header, which gives it a quicker count of fields.
 #pragma once
 
 #include <cstddef>
@@ -55,10 +55,8 @@ concept Countable = std::is_class_v<T> && std::is_aggregate_v<T> && !std::is_emp
 
 }  // namespace parley::walk_detail
 
-#if defined(__clang__) ? !__has_include(<boost/pfr/core_name.hpp>) : __GNUC__ < 13
-// Boost.PFR's own count has `T{}` in a signature that is substituted in two stages. GCC 12 crashes on that if T holds a
-// std::array of aggregates with destructors. This overload is more constrained, so Boost.PFR calls it instead.
-// Clang takes it too, because it compiles sooner than the count of older releases of Boost.
+#if !__has_include(<boost/pfr/core_name.hpp>)
+// This compiles sooner than the count of older releases of Boost.PFR. It is more constrained, so they call it instead.
 namespace boost::pfr::detail {
 
 template <class T>

@@ -40,13 +40,12 @@ TEST_F(BuildInputs, AFailedAssertionIsAFinding) {
     expect_output(1, "parley " + verb + " --source demo", ": config.n == 0");
 }
 
-TEST_F(BuildInputs, AnOldClangIsNamedAsUnsupported) {
-  if (kIsSanitized) GTEST_SKIP() << "Clang's modules do not link with GCC's sanitizers";
-  if (expect_status(0, "command -v clang++-14 || true").empty()) GTEST_SKIP() << "Clang 14 is not installed";
-  expect_output(2,
-                "parley new demo; PARLEY_CXX=clang++-14 parley simulate demo/experiment.json --source demo --set "
-                "parameters/value=2",
-                "unsupported compiler");
+TEST_F(BuildInputs, AnOldCompilerIsNamedAsUnsupported) {
+  expect_status(0, "parley new demo");
+  for (const std::string macro : {"__GNUC__ 15", "__clang_major__ 21"}) {
+    expect_status(0, "printf '#!/bin/sh\\necho \"#define " + macro + "\"\\n' >old && chmod +x old");
+    expect_output(2, "PARLEY_CXX=$PWD/old parley simulate demo", "is not a supported compiler; use GCC 16");
+  }
 }
 
 }  // namespace

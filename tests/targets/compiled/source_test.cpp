@@ -135,7 +135,7 @@ TEST_F(OwnFolder, UnusableSourcesAreRefused) {
   folder_.write("old.cpp",
                 "#include \"experiment/modules/export.hpp\"\n"
                 "extern \"C\" const parley::cli::ModuleExport parley_module{\"0.0.1\"};\n");
-  expect_output(2, "c++ -std=c++20 -I\"$SOURCE\" -fPIC -shared old.cpp -o old.so; parley list --source old.so",
+  expect_output(2, "c++ -std=c++23 -I\"$SOURCE\" -fPIC -shared old.cpp -o old.so; parley list --source old.so",
                 "built for Parley 0.0.1");
 }
 

@@ -1,5 +1,5 @@
 # Takes the place of the starter's. Only the program `sanitized` links AddressSanitizer.
-cmake_minimum_required(VERSION 3.20)
+cmake_minimum_required(VERSION 4.4)
 project(probe C CXX)
 find_package(Protobuf REQUIRED)
 add_subdirectory(parley)

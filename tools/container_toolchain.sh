@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# Makes conda-forge's GCC 16, CMake 4.4 and Node.js 26 the default tools of a Debian container, as root and with
+# micromamba on the path. Unlike the compiler of environment.yml, this one uses Debian's libraries, as packages must.
+# It changes the whole system, so on your own machine use ./run instead.
+set -euo pipefail
+gcc=/opt/parley/gcc
+tools=/opt/parley/tools
+target=$(uname -m)-conda-linux-gnu
+subdir=$([[ $(uname -m) == x86_64 ]] && echo linux-64 || echo "linux-$(uname -m)")
+
+# Two folders, because the loader is to find the compiler's runtimes but not the libraries that the others bring.
+micromamba create --quiet --yes --prefix "$gcc" --channel conda-forge "gxx_impl_$subdir=16"
+micromamba create --quiet --yes --prefix "$tools" --channel conda-forge 'cmake>=4.4' 'nodejs>=26'
+micromamba clean --quiet --yes --all
+
+for name in cc gcc c++ g++; do
+  printf '#!/bin/sh\nexec %s --sysroot=/ "$@"\n' "$gcc/bin/$target-$name" >"/usr/local/bin/$name"
+  chmod +x "/usr/local/bin/$name"
+done
+ln -sf "$tools"/bin/{cmake,cpack,ctest,node,npm} /usr/local/bin
+echo "$gcc/lib" >/etc/ld.so.conf.d/00-parley-gcc.conf
+ldconfig
+
+# Clang would take the C++ library of Debian's GCC.
+mkdir -p /usr/lib/llvm-22/bin
+echo "--gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")" >"/usr/lib/llvm-22/bin/$(uname -m)-pc-linux-gnu.cfg"
