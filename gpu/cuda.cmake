@@ -66,7 +66,7 @@ if(NOT "${PARLEY_WORKING_NVCC}" STREQUAL "${PARLEY_NVCC} ${host} ${architectures
                     "configure again, or set PARLEY_CUDA to OFF.\n${output}")
     return()
   endif()
-  set(PARLEY_WORKING_NVCC "${PARLEY_NVCC} ${host} ${architectures}" CACHE INTERNAL "The nvcc that has compiled a kernel")
+  set(PARLEY_WORKING_NVCC "${PARLEY_NVCC} ${host} ${architectures}" CACHE INTERNAL "What has compiled a kernel")
 endif()
 
 # What ptxas says of registers is kept for tests/gpu/cuda_budget_test.cpp. The PTX stays uncompressed, so that the tests

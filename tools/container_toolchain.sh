@@ -22,5 +22,6 @@ echo "$gcc/lib" >/etc/ld.so.conf.d/00-parley-gcc.conf
 ldconfig
 
 # Clang would take the C++ library of Debian's GCC.
-mkdir -p /usr/lib/llvm-22/bin
-echo "--gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")" >"/usr/lib/llvm-22/bin/$(uname -m)-pc-linux-gnu.cfg"
+clang=/usr/lib/llvm-22/bin
+mkdir -p "$clang"
+echo "--gcc-install-dir=$(dirname "$(g++ -print-libgcc-file-name)")" >"$clang/$(uname -m)-pc-linux-gnu.cfg"

@@ -15,6 +15,7 @@ permissions:
 env:
   CCACHE_DIR: /var/cache/ccache
   CCACHE_MAXSIZE: 2G
+  CCACHE_COMPILERCHECK: "%compiler% --version" # each job installs the compiler anew
 
 jobs:
   lint:
