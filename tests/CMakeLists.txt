@@ -21,7 +21,7 @@ target_link_libraries(next_envelope PUBLIC protobuf::libprotobuf-lite)
 add_library(all_fields STATIC)
 protobuf_generate(TARGET all_fields LANGUAGE cpp PROTOS ${CMAKE_CURRENT_SOURCE_DIR}/parley/all_fields.proto
                   IMPORT_DIRS ${CMAKE_CURRENT_SOURCE_DIR}/parley PROTOC_OUT_DIR ${generated})
-target_include_directories(all_fields SYSTEM PUBLIC ${generated} ${generated}/parley)
+target_include_directories(all_fields SYSTEM PUBLIC ${generated})
 target_link_libraries(all_fields PUBLIC protobuf::libprotobuf)
 
 add_library(cuda_for_tests INTERFACE)

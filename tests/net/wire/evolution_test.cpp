@@ -4,7 +4,7 @@
 #include <string>
 
 #include "net/wire/envelope.hpp"
-#include "net/wire/next_envelope.pb.h"
+#include "next_envelope.pb.h"
 
 namespace parley::wire {
 namespace {
