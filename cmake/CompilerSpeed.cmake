@@ -28,6 +28,10 @@ block(PROPAGATE CMAKE_CXX_COMPILER_LAUNCHER)
 
   find_program(PARLEY_CCACHE ccache)
   if(PARLEY_CCACHE)  # paths below the project are hashed as relative ones, so that clones share the cache
+    # ccache does not recognise GCC behind a script, and then drops a precompiled header whose files have new dates.
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+      list(APPEND launcher CCACHE_COMPILERTYPE=gcc)
+    endif()
     list(APPEND launcher CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_DEPEND=1 CCACHE_INODECACHE=1
          CCACHE_SLOPPINESS=pch_defines,time_macros ${PARLEY_CCACHE})
   endif()

@@ -56,6 +56,7 @@ endif()
 set(nvcc ${CMAKE_CXX_COMPILER_LAUNCHER} ${PARLEY_NVCC} -ccbin ${host} -std=c++20 -O3
     --expt-relaxed-constexpr -Xcompiler -fPIC --generate-code=arch=compute_75,code=[${architectures},compute_75]
     -I${PROJECT_SOURCE_DIR})
+list(REMOVE_ITEM nvcc CCACHE_COMPILERTYPE=gcc)
 # Only a success is remembered, so that a repair takes effect.
 if(NOT "${PARLEY_WORKING_NVCC}" STREQUAL "${PARLEY_NVCC} ${host} ${architectures}")
   execute_process(
