@@ -300,7 +300,7 @@ struct Node {
     if (is("pthread_cancel")) pthread_cancel(pthread_self());
     if (is("global_thread")) static std::jthread shared([] {});
     if (is("undeclared")) kit::broadcast(Vote{});
-    if (is("throws")) detach([] { std::vector<int>().at(1); });  // throws here
+    if (is("throws")) detach([] { std::vector<int>().at(1) = 0; });  // throws here
     if (is("null")) read_from(nullptr);
     if (is("recurses")) decide(static_cast<u64>(recurse(config.fixed ? 4000 : 100'000)));
     if (is("overflows")) decide(static_cast<u64>(read_at(config.fixed ? 3 : 4)));
