@@ -12,6 +12,7 @@
 #include "cli/verbs/verbs.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/tool.hpp"
+#include "experiment/modules/toolchain.hpp"
 #include "gpu/backend.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
@@ -66,15 +67,20 @@ std::string remedy_for_rust() {
   return for_cargo.empty() ? unless_it_is_recent({compiler, "-V"}, "rustc 1.", 63, "apt install rustc") : for_cargo;
 }
 
-std::string remedy_for_compiler() {
+std::string remedy_for_compiler() try {
   std::vector<std::string> words = installation().compiler;
   if (words.empty()) return "use a whole installation of Parley";
   words.front() = variable_or("PARLEY_CXX", words.front());
+  const std::vector<std::string> compiler = words;
   for (const char* header : {"boost/unordered/unordered_flat_map.hpp", "fmt/format.h", "nlohmann/json.hpp"})
     words.insert(words.end(), {"-include", header});
   words.insert(words.end(), {"-c", "-x", "c++", "/dev/null", "-o", "/dev/null"});
-  return unless_it_runs(words,
-                        words.front() + " fails; it needs GCC 16, libfmt-dev, nlohmann-json3-dev and Boost 1.81");
+  std::string remedy =
+      unless_it_runs(words, words.front() + " fails; it needs GCC 16, libfmt-dev, nlohmann-json3-dev and Boost 1.81");
+  if (remedy.empty()) describe_toolchain(compiler);  // refuses one that is too old
+  return remedy;
+} catch (const EnvironmentError& refusal) {
+  return refusal.what();
 }
 
 std::string remedy_for_tracer() {

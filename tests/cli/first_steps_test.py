@@ -34,8 +34,13 @@ class FirstSteps(unittest.TestCase):
         self.assertEqual((found["python"], found["cpp"]), ("works", "works"))
         self.assertTrue(Path(found["examples"], "bracha.json").exists())
         found = self.doctor(PARLEY_PYTHON="false", PARLEY_CXX="absent", PARLEY_TLC="absent.jar")
-        for feature, remedy in (("python", "PARLEY_PYTHON"), ("cpp", "g++"), ("tla", "PARLEY_TLC")):
+        for feature, remedy in (("python", "PARLEY_PYTHON"), ("cpp", "GCC 16"), ("tla", "PARLEY_TLC")):
             self.assertIn(remedy, found[feature])
+
+    def test_doctor_refuses_a_compiler_that_runs_but_is_too_old(self):
+        (self.folder / "old").write_text("#!/bin/sh\necho '#define __GNUC__ 15'\n")
+        (self.folder / "old").chmod(0o755)
+        self.assertRegex(self.doctor(PARLEY_CXX=str(self.folder / "old"))["cpp"], "^missing: .*GCC 16")
 
     def test_doctor_knows_the_oldest_releases_that_the_kits_support(self):
         (self.folder / "cargo").symlink_to("/bin/true")
