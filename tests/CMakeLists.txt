@@ -103,6 +103,13 @@ function(parley_released_program name library)
   target_link_libraries(${name} PRIVATE ${library} rapidcheck GTest::gtest_main)
   parley_add_test(compat/${name} COMMAND $<TARGET_FILE:${name}> NEEDS ${name})
 endfunction()
+# Programs of earlier releases may be C++20 (decision 52).
+file(GLOB public_headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/parley/*.hpp)
+list(TRANSFORM public_headers PREPEND -include)
+list(TRANSFORM Boost_INCLUDE_DIRS PREPEND -I OUTPUT_VARIABLE boost_folders)
+parley_add_test(compat/cxx20 NEEDS parley
+                COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -pedantic-errors -fsyntax-only -I${PROJECT_SOURCE_DIR}
+                        ${boost_folders} ${public_headers} ${PROJECT_SOURCE_DIR}/examples/embedded/main.cpp)
 parley_released_program(api_0_1 parley_campaign compat/api/release_0_1.cpp)
 target_link_libraries(api_0_1 PRIVATE ${libraries_protocols/broadcast/bracha})
 parley_released_program(api_0_2 Parley::parley compat/api/release_0_2.cpp)

@@ -5,8 +5,8 @@ file(GLOB snippets CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 set(common ${CMAKE_CURRENT_BINARY_DIR}/common.hpp)
 file(CONFIGURE OUTPUT ${common} CONTENT "#include \"tests/compile_fail/protocol.hpp\"\n")
 add_custom_command(OUTPUT ${common}.gch DEPFILE ${common}.d VERBATIM
-                   COMMAND ${CMAKE_CXX_COMPILER} -std=c++${CMAKE_CXX_STANDARD} -I${PROJECT_SOURCE_DIR} -MD -MF ${common}.d -x c++-header
-                           ${common} -o ${common}.gch)
+                   COMMAND ${CMAKE_CXX_COMPILER} -std=c++${CMAKE_CXX_STANDARD} -I${PROJECT_SOURCE_DIR}
+                           -MD -MF ${common}.d -x c++-header ${common} -o ${common}.gch)
 add_custom_target(compile_fail_header ALL DEPENDS ${common}.gch)
 foreach(snippet ${snippets})
   get_filename_component(name ${snippet} NAME_WE)
