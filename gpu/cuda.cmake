@@ -40,6 +40,7 @@ endforeach()
 set(PARLEY_CUDA_HOST_COMPILER "" CACHE FILEPATH "The compiler for nvcc; empty: the newest GCC that it accepts")
 set(host ${PARLEY_CUDA_HOST_COMPILER})
 if(NOT host)
+  set(host ${CMAKE_CXX_COMPILER})  # if it accepts none, the trial below shows its reason
   foreach(candidate ${CMAKE_CXX_COMPILER} g++-15 g++-14 g++-13 g++-12)
     execute_process(COMMAND ${PARLEY_NVCC} -ccbin ${candidate} -E -x cu /dev/null RESULT_VARIABLE status
                     OUTPUT_QUIET ERROR_QUIET)
@@ -48,9 +49,6 @@ if(NOT host)
       break()
     endif()
   endforeach()
-endif()
-if(NOT host)  # the trial below then shows nvcc's reason
-  set(host ${CMAKE_CXX_COMPILER})
 endif()
 # ccache takes the short form -gencode for a request of debug information, and then misses in every other folder.
 set(nvcc ${CMAKE_CXX_COMPILER_LAUNCHER} ${PARLEY_NVCC} -ccbin ${host} -std=c++20 -O3

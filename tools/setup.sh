@@ -181,6 +181,13 @@ parley_missing_tools() {
   for tool in ninja protoc pkg-config; do command -v "$tool" >/dev/null || printf ' %s' "$tool"; done
 }
 
+# CMake keeps the compiler that it first found, so a build folder of an earlier release would stay with an old one.
+parley_forget_old_compiler() {
+  grep -qsE 'set\(CMAKE_CXX_COMPILER_VERSION "1[0-5]\.' build/CMakeFiles/*/CMakeCXXCompiler.cmake || return 0
+  parley_say "build/ was made with a compiler that is too old, so it is configured afresh, with the default options"
+  rm -rf build/{CMakeCache.txt,CMakeFiles,build.ninja}
+}
+
 # parley_install [PACKAGE...]: what the build needs, and these packages of the distribution.
 parley_install() {
   local obstacle tools
@@ -199,6 +206,7 @@ parley_install() {
       parley_say "$obstacle; trying the libraries that are here"
     fi
   fi
+  parley_forget_old_compiler
   (($# == 0)) || parley_add "$@" || parley_fail "could not install with apt-get: $*"
 }
 
@@ -247,19 +255,11 @@ parley_install_linters() {
   "$conda" create -q -y -p "$PWD/build/ruff" -c conda-forge ruff
 }
 
-# CMake keeps the compiler that it first found, so a build folder of an earlier release would stay with an old one.
-parley_forget_old_compiler() {
-  grep -qsE 'set\(CMAKE_CXX_COMPILER_VERSION "1[0-5]\.' build/CMakeFiles/*/CMakeCXXCompiler.cmake || return 0
-  parley_say "build/ was made with a compiler that is too old, so it is configured afresh, with the default options"
-  rm -rf build/{CMakeCache.txt,CMakeFiles,build.ninja}
-}
-
 # parley_configure [OPTION...]
 # shellcheck disable=SC2120
 parley_configure() {
   mkdir -p build
   parley_install_grammar
-  parley_forget_old_compiler
   cmake --preset release "${parley_environment[@]}" "$@" >build/configure.log 2>&1 || {
     cat build/configure.log >&2
     [[ -d build/environment ]] || parley_say "if a library is missing: $parley_advice Set PARLEY_SETUP=conda for that."
@@ -278,7 +278,6 @@ parley_jobs() {
 # parley_build TARGET...: Ninja configures again when a CMake file changed; a half-made build folder has no
 # build.ninja.
 parley_build() {
-  parley_forget_old_compiler
   if [[ -f build/build.ninja ]]; then parley_install_grammar; else parley_configure; fi
   # The program takes this lock when it builds a part on first use. Two builds in one tree would corrupt it.
   mkdir -p build/modules

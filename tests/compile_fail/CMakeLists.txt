@@ -17,5 +17,5 @@ foreach(snippet ${snippets})
   parley_add_test(compile_fail/${name} NEEDS compile_fail_header
                   COMMAND ${CMAKE_COMMAND} -DCOMPILER=${CMAKE_CXX_COMPILER} -DROOT=${PROJECT_SOURCE_DIR}
                           -DSNIPPET=${snippet} -DCOMMON=${common} "-DEXPECT=${CMAKE_MATCH_1}"
-                          -P ${CMAKE_CURRENT_SOURCE_DIR}/check.cmake)
+                          -DSTANDARD=${CMAKE_CXX_STANDARD} -P ${CMAKE_CURRENT_SOURCE_DIR}/check.cmake)
 endforeach()

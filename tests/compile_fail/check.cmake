@@ -1,5 +1,5 @@
 # Compiles SNIPPET with COMPILER and holds the outcome against EXPECT (see CMakeLists.txt beside this file).
-execute_process(COMMAND ${COMPILER} -std=c++23 -fsyntax-only -I${ROOT} -include ${COMMON} ${SNIPPET}
+execute_process(COMMAND ${COMPILER} -std=c++${STANDARD} -fsyntax-only -I${ROOT} -include ${COMMON} ${SNIPPET}
                 RESULT_VARIABLE status OUTPUT_VARIABLE out ERROR_VARIABLE out)
 if(EXPECT STREQUAL "ok")
   if(NOT status EQUAL 0)
