@@ -79,7 +79,7 @@ Forger::Encodings Forger::alternative(const Type& variant, std::uint64_t index) 
   Encodings all;
   for (const Bytes& value : values(*variant.parts[index])) all.insert(all.end(), concatenated(tag, value));
   for (const auto& [bytes, parts] : seen_[&variant].values)
-    if (EncodingOrder::view(bytes).starts_with(EncodingOrder::view(tag))) all.insert(bytes);
+    if (std::ranges::mismatch(tag, bytes).in1 == tag.end()) all.insert(bytes);
   return all;
 }
 

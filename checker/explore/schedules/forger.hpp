@@ -5,27 +5,18 @@
 
 #include <map>
 #include <set>
-#include <string_view>
 #include <vector>
 
 #include "protocols/core/enumerate.hpp"
 
 namespace parley::explore::schedules {
 
-// As std::less, for which GCC gives a false warning.
-struct EncodingOrder {
-  static std::string_view view(const Bytes& bytes) {
-    return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-  }
-  bool operator()(const Bytes& one, const Bytes& other) const { return view(one) < view(other); }
-};
-
 template <class T>
-using ByEncoding = std::map<Bytes, T, EncodingOrder>;
+using ByEncoding = std::map<Bytes, T>;
 
 class Forger {
  public:
-  using Encodings = std::set<Bytes, EncodingOrder>;  // for reflect::assign_bytes
+  using Encodings = std::set<Bytes>;  // for reflect::assign_bytes
 
   // Of `domain`, which must outlive the forger, it uses the values, processes and signers.
   Forger(const Domain& domain, std::uint32_t n, std::uint32_t t, bool has_stake = false)

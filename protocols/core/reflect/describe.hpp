@@ -104,9 +104,7 @@ struct Access {
     std::swap_ranges(mask, mask + sizeof(T), bytes);
 #else
     std::fill_n(mask, sizeof(T), std::byte{0});
-#if __clang_major__ >= 15
     __builtin_dump_struct(&value, FieldMarker{&value, {mask, sizeof(T)}});
-#endif
 #endif
   }
   static void signed_parts(const void* value, std::uint32_t* out) {

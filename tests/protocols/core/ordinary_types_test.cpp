@@ -127,11 +127,9 @@ class Nesting {
 
 TEST(OrdinaryTypes, AFieldThatTheListLeavesOutIsRefused) {
   EXPECT_NO_THROW(cli::check_field_lists(TableOf<Least<std::pair<Holder, Nesting>>>::kTable));
-#if __has_builtin(__builtin_clear_padding) || __clang_major__ >= 15
   EXPECT_THROW(cli::check_field_lists(TableOf<Least<std::vector<Forgetful>>>::kTable), InputError);
   EXPECT_THROW(cli::check_field_lists(TableOf<Least<DigestOf<Forgetful>>>::kTable), InputError);
   EXPECT_THROW(cli::check_field_lists(TableOf<Least<Overlapping>>::kTable), InputError);
-#endif
 }
 
 struct Unhandled : Least<bool> {
