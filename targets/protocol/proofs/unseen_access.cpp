@@ -29,9 +29,9 @@ constexpr std::string_view kHarmlessImports[] = {
     "std::ostream::operator<<", "std::basic_ostream<", "std::cerr", "std::cout", "parley::leave_contained_code(",
     "parley::reflect::Value::Value("};
 // clang-format on
+// None of them may compare its arguments, since a proof must see each comparison (symbolic_module.cpp.in).
 constexpr std::string_view kHarmlessFunctions =
-    " memcpy memmove memset memcmp memchr strlen strcmp abort printf fprintf puts fputs fwrite putchar stderr stdout "
-    "ceil floor ";
+    " memcpy memmove memset strlen abort printf fprintf puts fputs fwrite putchar stderr stdout ceil floor ";
 constexpr std::string_view kOwnVariables[] = {"parley::derive::cpp::runtime", "parley::RunLabel::current()::label",
                                               "std::__ioinit", "DW.ref."};
 
@@ -163,6 +163,17 @@ std::string last_name_in(std::string_view symbol) {
   return std::string(last);
 }
 
+UnseenAccess unseen_import(const std::string& word, std::string_view symbols) {
+  // What these import has names that the user never wrote.
+  for (const char* printer : {"println", "print", "format"})
+    if (symbols.contains(fmt::format(" std::{}<", printer)))
+      return {fmt::format("`std::{}` is not followed; use `context.log` or `printf`", printer), {}, printer};
+  return {
+      fmt::format("`{}` lies outside the protocol's files, and is not followed; leave it out, or use choose()", word),
+      {},
+      word};
+}
+
 }  // namespace
 
 std::optional<UnseenAccess> unseen_access_in_code(std::string_view preprocessed) {
@@ -182,11 +193,7 @@ std::optional<UnseenAccess> unseen_access_in_symbols(std::string_view symbols) {
     const std::string word = last_name_in(name);
     if (section == "*UND*" && std::ranges::none_of(kHarmlessImports, begins_name) &&
         !is_among(name, kHarmlessFunctions))
-      return UnseenAccess{
-          fmt::format("`{}` lies outside the protocol's files, and is not followed; leave it out, or use choose()",
-                      word),
-          {},
-          word};
+      return unseen_import(word, symbols);
     const bool is_writable = section.starts_with(".bss") || section.starts_with(".tbss") ||
                              section.starts_with(".tdata") || section == "*COM*" ||
                              (section.starts_with(".data") && !section.starts_with(".data.rel.ro"));

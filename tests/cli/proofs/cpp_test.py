@@ -62,6 +62,7 @@ UNSEEN = [
     ("", "std::rand() % 9 == 0 && config.t > 1", "`rand` lies outside"),
     ("bool big(std::uint32_t t) { return t > 1; }\nbool big(auto) { return false; }", "big(config.t)", "another overload"),
     ("", "(config.t > 1 ? config.n : 0) > 1", "give both sides of ?:"),
+    ("", "std::format(\"{}\", value) == \"77\"", "`std::format` is not followed"),
     ("inline std::uint32_t cached = 0;", "cached > 1", "`cached` is a global"),
 ]
 
@@ -91,6 +92,7 @@ UNSAFE_WAYS = {
     "counts_timers": claims_to_leader(*range(5)) + ["fire p0"] * 5,
 }
 UNSAFE_WAYS |= dict.fromkeys(["equal_arrays", "real_number", "for_leader"], claims_to_leader(77))
+UNSAFE_WAYS |= dict.fromkeys(["among_bytes", "in_text", "equal_texts", "in_hash_set", "in_flat_set", "in_bitset"], claims_to_leader(77))
 UNSAFE_WAYS |= dict.fromkeys(["overflows", "turns_negative"], claims_to_leader(2**64 - 1))
 UNSAFE_WAYS |= dict.fromkeys(
     ["counts_in_count", "counts_up_to_limit", "counts_in_helper", "counts_in_switch", "adds_tallies"], claims_to_leader(*range(9))
@@ -179,7 +181,7 @@ class Cpp(Case):
         self.parley(1, f"test flaw.scenario --source '{source}'", "violated")
 
     def test_no_flaw_is_proved_that_needs_other_integers(self):
-        sample = ["after_own_message", "in_table", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
+        sample = ["after_own_message", "in_table", "in_text", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
         for way in small_or_whole(sample, UNSAFE_WAYS | STUCK_WAYS):
             with self.subTest(way):
                 name = "progress" if way in STUCK_WAYS else "safety"

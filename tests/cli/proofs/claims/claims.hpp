@@ -2,7 +2,11 @@
 // A process fails where its way says so, but only for t > 1, which the runs after a proof do not try.
 #pragma once
 
+#include <bitset>
+#include <cstring>
+#include <flat_set>
 #include <set>
+#include <unordered_set>
 
 #include "parley/count.hpp"
 #include "parley/protocol.hpp"
@@ -18,6 +22,12 @@ enum class Way : std::uint8_t {
   kAfterFourValues,
   kAfterManySteps,
   kEqualArrays,
+  kAmongBytes,
+  kInText,
+  kEqualTexts,
+  kInHashSet,
+  kInFlatSet,
+  kInBitset,
   kRealNumber,
   kInTable,
   kInMask,
@@ -231,6 +241,12 @@ struct Protocol {
       case Way::kAfterFourValues: return state.seen.size() == 4 && value == 123456789;
       case Way::kAfterManySteps: return state.steps == 2000 && value == 77;
       case Way::kEqualArrays: return std::array<Value, 2>{value, 1} == std::array<Value, 2>{77, 1};
+      case Way::kAmongBytes: return std::ranges::contains(std::array<std::uint8_t, 2>{77, 78}, value);
+      case Way::kInText: return std::string("MN").contains(static_cast<char>(value));
+      case Way::kEqualTexts: return std::strcmp(std::array{static_cast<char>(value), '\0'}.data(), "M") == 0;
+      case Way::kInHashSet: return std::unordered_set<Value>{77}.contains(value);
+      case Way::kInFlatSet: return std::flat_set<Value>{77}.contains(value);
+      case Way::kInBitset: return index < 100 && std::bitset<100>().set(77)[index];
       case Way::kRealNumber: return static_cast<double>(value) / 2 == 38.5;
       case Way::kInTable: return value < 8 && std::array{0, 0, 0, 0, 0, 1, 0, 0}[index] != 0;
       case Way::kInMask: return value < 32 && ((0x400U >> value) & 1U) != 0;
