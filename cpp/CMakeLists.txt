@@ -2,7 +2,9 @@
 file(GLOB sources ${CMAKE_CURRENT_SOURCE_DIR}/runtime/*.cpp)
 # Objects, since they replace functions that only shared libraries may call.
 add_library(parley_kit OBJECT ${sources})
-set_target_properties(parley_kit PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0 POSITION_INDEPENDENT_CODE ON)
+# CMake leaves the files that it scans for modules out of a unity build.
+set_target_properties(parley_kit PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0 CXX_SCAN_FOR_MODULES OFF
+                                            POSITION_INDEPENDENT_CODE ON)
 target_compile_features(parley_kit PUBLIC cxx_std_20)
 # A sanitizer calls the kit before it is ready itself, and fortified headers define some of the same functions.
 target_compile_options(parley_kit PRIVATE -O1 -g0 -fno-sanitize=all -fno-lto -fvisibility=default -U_FORTIFY_SOURCE)

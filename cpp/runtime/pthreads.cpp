@@ -2,6 +2,7 @@
 // NOLINTBEGIN(readability-inconsistent-declaration-parameter-name): the C library's names are reserved
 #include <algorithm>
 #include <cerrno>
+#include <csignal>
 #include <cstdarg>
 #include <linux/futex.h>
 #include <pthread.h>

@@ -22,7 +22,8 @@ class Cpp(PlantedKinds, Case):
     @classmethod
     def setUpClass(cls):
         folder = fixed_folder(PARLEY, "cpp_kit")
-        for words in ([PARLEY, "new", "probe.cpp"], ["cp", "-r", f"{HERE}/cpp_kit/.", "."], ["cmake", "-B", "build"]):
+        configure = ["cmake", "-B", "build", "-G", "Ninja"]  # other tests take the default generator
+        for words in ([PARLEY, "new", "probe.cpp"], ["cp", "-r", f"{HERE}/cpp_kit/.", "."], configure):
             subprocess.run(words, cwd=folder, check=True, stdout=subprocess.DEVNULL)
         subprocess.run(["cmake", "--build", "build"], cwd=folder, check=True, stdout=subprocess.DEVNULL)
         cls.programs = folder / "build/adapters"
