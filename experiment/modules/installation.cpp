@@ -19,6 +19,12 @@ std::vector<std::string> texts_of(const Place& list) {
   return texts;
 }
 
+#ifdef __clang__
+constexpr const char* kUsualCompiler = "clang++";
+#else
+constexpr const char* kUsualCompiler = "g++";
+#endif
+
 Installation read_installation() {
   Dl_info self{};
   if (dladdr(&build_notes_silenced, &self) == 0) throw EnvironmentError("cannot locate Parley's library");
@@ -33,6 +39,9 @@ Installation read_installation() {
   for (const std::string& path : texts_of(root.require("includes")))
     found.includes.push_back((folder / path).lexically_normal());
   found.compiler = texts_of(root.require("compiler"));
+  // A package names the compiler of the machine that has built it.
+  if (std::error_code absent; !found.compiler.empty() && !std::filesystem::exists(found.compiler.front(), absent))
+    found.compiler.front() = kUsualCompiler;
   found.build = texts_of(root.require("build"));
   found.protocols = texts_of(root.require("protocols"));
   found.studies = texts_of(root.require("studies"));

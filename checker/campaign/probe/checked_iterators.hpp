@@ -14,6 +14,8 @@
 #error "Parley needs the C++ library of GCC 16"
 #endif
 
+#define PARLEY_CHECKS_ITERATORS
+
 // NOLINTBEGIN(*-reserved-identifier,cert-dcl*,readability-identifier-naming,*-explicit-*,*-downcast)
 namespace parley::faults {
 

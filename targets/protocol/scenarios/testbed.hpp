@@ -90,7 +90,7 @@ class Testbed {
 
 template <Process P>
 Testbed testbed(std::string experiment = "") {
-#if defined(_GLIBCXX_ASSERTIONS) && !defined(NDEBUG)
+#if defined(PARLEY_CHECKS_ITERATORS) && defined(_GLIBCXX_ASSERTIONS) && !defined(NDEBUG)
   return {cli::describe_module<P>("user"), std::move(experiment), true};
 #else
   return {cli::describe_module<P>("user"), std::move(experiment), false};

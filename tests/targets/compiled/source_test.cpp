@@ -77,10 +77,20 @@ TEST_F(OwnFolder, AnUncheckedFindIsAFinding) {
     expect_output(1, "parley " + verb + " demo/experiment.json --source demo --set faults={}", text);
 }
 
+// Without optimisation, the C++ library turns on its bounds checks by itself.
+TEST_F(OwnFolder, TheTestingApiCountsOnAllChecksOrNone) {
+  const std::string expand = R"(echo '#include "parley/testing.hpp"' | c++ -E -x c++ - -I"$SOURCE" )";
+  const std::string claim = " | grep 'describe_module<P>(\"user\")'";
+  expect_output(0, expand + "-D_GLIBCXX_ASSERTIONS" + claim, "false}");
+  expect_output(0, expand + "-D_GLIBCXX_ASSERTIONS -include checker/campaign/probe/checked_iterators.hpp" + claim,
+                "true}");
+}
+
 TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
   use_empty_cache();
   expect_status(0, "cmake --install \"$BUILD\" --prefix \"$PWD/first\" && mv first moved");
   expect_status(1, "grep -rF \"$SOURCE/\" moved/lib/parley/parley.json moved/lib/cmake");
+  expect_status(0, R"(sed -i 's|"compiler": \["|&/absent|' moved/lib/parley/parley.json; grep -q /absent/ "$_")");
   expect_output(0, "ldd moved/lib/parley/parley", "moved/lib/parley/libparley.so");
   expect_output(0, "moved/bin/parley new demo && moved/bin/parley tour demo/experiment.json --source demo", "up  ");
   expect_status(0, "moved/bin/parley simulate moved/share/parley/examples/raft.json --runs 2");
