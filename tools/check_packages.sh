@@ -11,6 +11,7 @@ lintian --allow-root --fail-on error "$packages"/parley_*.deb "$packages"/parley
 
 study=(usr/bin/parley simulate usr/share/parley/examples/papers/m-verkle.json --quiet)
 dpkg-deb --extract "$packages"/parley_*.deb .
+usr/bin/parley tour usr/share/parley/examples/bracha.json --quiet
 usr/bin/parley simulate usr/share/parley/examples/raft.json --runs 2 --quiet
 "${study[@]}" 2>refusal || true
 grep -q parley-studies refusal

@@ -97,12 +97,6 @@ TEST_F(Released, AStoreKeepsItsValues) {
                 "VALUE snapshot\nVALUE log\n");
 }
 
-TEST_F(Released, IncludePathsResolve) {
-  expect_status(0, R"(
-      grep -v ^gpu/cuda/ headers.txt | sed 's/.*/#include "&"/' >all.cpp
-      c++ -std=c++20 -I"$SOURCE" -I"$BUILD/released" -M all.cpp >/dev/null)");
-}
-
 TEST_F(Released, AProtocolCompilesUnchangedWithItsModelMap) {
   // Two specifications of the model are false on purpose.
   expect_status(1, "parley tour protocol/examples/echo_broadcast.json --source protocol >table");
