@@ -206,16 +206,15 @@ struct Mixed {
 
   // `observed` is correct(config), or some other set whose outputs count; nothing is expected of the faulty among them.
   static Problem problem(const Config& config, const ProcessSet& observed) {
-    return problem_before(config, observed, UINT64_MAX);
+    return problem_under(config, config.plan, observed);
   }
 
-  // The same, if no crash were planned from that tick on.
-  static Problem problem_before(const Config& config, const ProcessSet& observed, std::uint64_t tick) {
+  static Problem problem_under(const Config& config, const FaultPlan& plan, const ProcessSet& observed) {
     ProcessSet faultless = observed;
-    for (const ByzantineFault& fault : config.plan.byzantine) faultless.erase(fault.process);
-    for (const CrashFault& crash : config.plan.crashes)
-      if (!crash.restart_at_tick && crash.at_tick.count < tick) faultless.erase(crash.process);
-    config.plan.churned.for_each([&](ProcessId process) { faultless.erase(process); });
+    for (const ByzantineFault& fault : plan.byzantine) faultless.erase(fault.process);
+    for (const CrashFault& crash : plan.crashes)
+      if (!crash.restart_at_tick) faultless.erase(crash.process);
+    plan.churned.for_each([&](ProcessId process) { faultless.erase(process); });
     return initial_monitor<P>(config.honest, faultless);
   }
 
@@ -224,10 +223,8 @@ struct Mixed {
   // although nothing is expected of it in the end.
   static ProcessSet correct(const Config& config) { return correct_under(config, config.plan); }
 
-  static ProcessSet correct_before(const Config& config, std::uint64_t tick) {
-    FaultPlan earlier = config.plan;
-    std::erase_if(earlier.crashes, [tick](const CrashFault& crash) { return crash.at_tick.count >= tick; });
-    return correct_under(config, earlier);
+  static FaultPlan plan_before(const Config& config, std::uint64_t tick) {
+    return faults::plan_before(config.plan, tick, !facts_of<P>(config.honest).has_durable);
   }
 
   static ProcessSet correct_under(const Config& config, const FaultPlan& plan) {

@@ -141,4 +141,13 @@ inline ProcessSet only_stopping(const FaultPlan& plan) {
   return stopping;
 }
 
+// The plan of a run that is the same before `tick`, and in which no further process becomes faulty. One that `forgets`
+// does so by a restart too.
+inline FaultPlan plan_before(FaultPlan plan, std::uint64_t tick, bool forgets) {
+  std::erase_if(plan.crashes, [tick](const CrashFault& crash) { return crash.at_tick.count >= tick; });
+  for (CrashFault& crash : plan.crashes)
+    if (forgets && crash.restart_at_tick && crash.restart_at_tick->count >= tick) crash.restart_at_tick.reset();
+  return plan;
+}
+
 }  // namespace parley::faults

@@ -178,7 +178,7 @@ foreach(name cpp handlers models oracle quorums)
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/proofs/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
 foreach(name adversary engines faults flaws minimal native oracle ordinary progress results search sharing soundness verbs
-        kernels keys)
+        kernels keys crashes)
   parley_add_test(cli/python/${name} NEEDS parley module_part_hosted
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()

@@ -135,7 +135,7 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.processes = [](const Experiment& experiment) { return process_count(honest_config<Erased>(experiment)); };
   entry.simulate = [](const Experiment& experiment, const VerbOptions& verb) {
     VerbResult result = simulate<Erased>(experiment, verb);
-    simulate_before_crashes(experiment, verb, &simulate<Erased>, result);
+    name_limits_of_trust(experiment, result);
     add_output_tables(experiment, verb, result);
     result = with_channel_limits(experiment, std::move(result));
     return without_untestable({experiment}, with_unchecked_bounds(experiment, std::move(result)));

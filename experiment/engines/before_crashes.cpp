@@ -1,10 +1,14 @@
 #include "experiment/engines/before_crashes.hpp"
 
 #include <fmt/format.h>
+#include <ranges>
+#include <set>
 
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/engines/scope.hpp"
+#include "experiment/modules/module.hpp"
+#include "faults/plan_writer.hpp"
 
 namespace parley::cli {
 namespace {
@@ -14,12 +18,24 @@ bool makes_faulty(const faults::CrashFault& crash, bool has_durable) {
   return !crash.restart_at_tick || !has_durable;
 }
 
-// A process for each tick, the latest first.
-std::map<std::uint64_t, std::uint32_t, std::greater<>> planned_crashes(const Experiment& experiment, bool has_durable) {
-  std::map<std::uint64_t, std::uint32_t, std::greater<>> crashed;
-  for (const faults::CrashFault& crash : experiment.faults.crashes)
-    if (crash.at_tick.count > 1 && makes_faulty(crash, has_durable)) crashed[crash.at_tick.count] = crash.process.value;
-  return crashed;
+bool hears_until_restart(const ProtocolFacts& facts) {
+  return facts.is_uniform && !facts.has_durable;
+}
+
+const ProtocolFacts& facts_in(const Experiment& experiment) {
+  return loaded_module(experiment.protocol).table->facts;
+}
+
+// The ticks at which a process becomes faulty, and those from which on a uniform monitor ignores one.
+std::array<std::set<std::uint64_t>, 2> ends_of_trust(const Experiment& experiment, const ProtocolFacts& facts) {
+  std::array<std::set<std::uint64_t>, 2> ends;
+  ProcessSet faulty;
+  for (const faults::CrashFault& crash : experiment.faults.crashes) {  // those of one process are in order
+    if (!makes_faulty(crash, facts.has_durable) || !faulty.insert(crash.process)) continue;
+    ends[0].insert(crash.at_tick.count);
+    if (crash.restart_at_tick && hears_until_restart(facts)) ends[1].insert(crash.restart_at_tick->count);
+  }
+  return ends;
 }
 
 // Those that the monitor ignores, and those that it hears without counting them as correct.
@@ -56,7 +72,7 @@ std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, bool s
 }
 
 // Returns whether it has added a violation.
-bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, std::uint32_t process,
+bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, const std::string& note,
                        VerbResult& result) {
   const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
   bool has_added = false;
@@ -67,15 +83,54 @@ bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, 
         property->kind != PropertyKind::kAlways || verdict == result.verdicts.end() ||
         verdict->verdict == Verdict::kViolated)
       continue;
-    *verdict = {found.property, Verdict::kViolated, verdict->seconds, fmt::format("before p{} crashed", process)};
+    *verdict = {found.property, Verdict::kViolated, verdict->seconds, note};
     has_added = true;
   }
   return has_added;
 }
 
-void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohmann::json&)> is_erased) {
-  if (document.contains("faults") && document["faults"].contains("crashes"))
-    std::erase_if(document["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(), is_erased);
+// A real run as if no later fault were to come.
+struct EarlierRun {
+  Experiment experiment;
+  world::Trace trace;
+
+  void count_as_correct(std::uint32_t process) {
+    std::erase(trace.faulty, process);
+    std::erase_if(experiment.faults.crashes, [&](const auto& crash) { return crash.process.value == process; });
+    experiment.faults.churned.erase(ProcessId{process});
+    if (trace.experiment.contains("faults") && trace.experiment["faults"].contains("crashes"))
+      std::erase_if(trace.experiment["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(),
+                    [&](const nlohmann::json& crash) { return crash.at("process") == process; });
+  }
+
+  void keep_down(std::uint32_t process) {
+    count_as_correct(process);
+    const auto is_crash = [&](const auto& step) {
+      return step.process == process && step.kind == world::EventKind::kCrash;
+    };
+    const auto crash = std::ranges::find_if(trace.steps, is_crash);
+    const std::uint64_t tick = (crash == trace.steps.end() ? trace.steps.back() : *crash).tick;
+    experiment.faults.crashes.push_back({ProcessId{process}, Ticks{tick}, {}});
+    trace.experiment["faults"]["crashes"].push_back({{"process", process}, {"at_tick", tick}});
+  }
+};
+
+// By the number of steps before, the latest first.
+using EndsOfTrust = std::multimap<std::size_t, std::uint32_t, std::greater<>>;
+
+// Of each process that a uniform monitor hears only so long.
+EndsOfTrust first_restarts(const Experiment& experiment, const world::Trace& trace, const EndsOfTrust& crashed) {
+  EndsOfTrust restarts;
+  if (!hears_until_restart(facts_in(experiment))) return restarts;
+  for (const auto& [end, process] : crashed) {
+    if (experiment.faults.churned.contains(ProcessId{process})) continue;
+    for (std::size_t at = end; at < trace.steps.size(); ++at) {
+      if (trace.steps[at].process != process || trace.steps[at].kind != world::EventKind::kRestart) continue;
+      restarts.emplace(at, process);
+      break;
+    }
+  }
+  return restarts;
 }
 
 void name_limits_of_crashes(const Experiment& experiment, std::size_t crashes, bool are_dated, VerbResult& result) {
@@ -116,7 +171,7 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
   if (trace.engine != "node") return;
   const ProtocolEntry& entry = find_protocol(experiment);
-  std::multimap<std::size_t, std::uint32_t, std::greater<>> crashed;
+  EndsOfTrust crashed;
   std::vector<std::uint32_t> stayed_up;
   crashing_in(experiment, trace).for_each([&](ProcessId process) {
     const bool survives_restarts = entry.has_durable && !experiment.faults.churned.contains(process);
@@ -126,73 +181,67 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
     crashed.emplace(end, process.value);
   });
   if (crashed.empty() && stayed_up.empty()) return name_limits_of_crashes(experiment, 0, true, result);
-  Experiment earlier = experiment;
-  world::Trace prefix = trace;
-  const auto count_as_correct = [&](std::uint32_t process) {
-    std::erase(prefix.faulty, process);
-    std::erase_if(earlier.faults.crashes, [&](const auto& crash) { return crash.process.value == process; });
-    earlier.faults.churned.erase(ProcessId{process});
-    erase_listed_crashes(prefix.experiment, [&](const auto& crash) { return crash.at("process") == process; });
-  };
+  EarlierRun earlier{experiment, trace};
   // Only this form of the run explains the violation.
   const auto keep_prefix = [&] {
     if (result.traces.empty() && !experiment.churn)
-      keep_real_run("before-crash.trace.jsonl", prefix, entry.properties, result);
+      keep_real_run("before-crash.trace.jsonl", earlier.trace, entry.properties, result);
   };
-  std::ranges::for_each(stayed_up, count_as_correct);
-  const bool has_recorded_violation = !std::exchange(prefix.violation, {}).empty();  // it may show only earlier
-  if (has_recorded_violation || !stayed_up.empty()) result = replay(earlier, prefix);
+  for (const std::uint32_t process : stayed_up) earlier.count_as_correct(process);
+  const bool has_recorded_violation = !std::exchange(earlier.trace.violation, {}).empty();  // it may show only earlier
+  if (has_recorded_violation || !stayed_up.empty()) result = replay(earlier.experiment, earlier.trace);
   if (!stayed_up.empty() && exit_status(result) == kExitViolated) keep_prefix();
   const bool are_dated = std::ranges::all_of(crashed, [&](const auto& crash) { return is_dated(trace, crash.first); });
   name_limits_of_crashes(experiment, crashed.size(), are_dated, result);
-  std::size_t number = crashed.size();
-  for (const auto& [end, process] : crashed) {
-    prefix.steps.resize(end);
-    count_as_correct(process);
-    if (number-- <= kJudgedCrashes && add_broken_safety(experiment, replay(earlier, prefix), process, result))
+  EndsOfTrust restarted = first_restarts(experiment, trace, crashed);
+  while (!crashed.empty()) {
+    const bool is_restart = !restarted.empty() && restarted.begin()->first >= crashed.begin()->first;
+    EndsOfTrust& ends = is_restart ? restarted : crashed;
+    const auto [end, process] = *ends.begin();
+    earlier.trace.steps.resize(end);
+    if (is_restart) {
+      earlier.keep_down(process);
+    } else {
+      earlier.count_as_correct(process);
+    }
+    const std::string note = fmt::format("before p{} {}", process, is_restart ? "restarted" : "crashed");
+    if (ends.size() <= kJudgedCrashes &&
+        add_broken_safety(experiment, replay(earlier.experiment, earlier.trace), note, result))
       keep_prefix();
+    ends.erase(ends.begin());
   }
 }
 
-std::vector<std::uint64_t> judged_crash_ticks(const Experiment& experiment, bool has_durable) {
-  std::vector<std::uint64_t> ticks;
-  if (experiment.only_measures) return ticks;
-  const auto crashed = planned_crashes(experiment, has_durable);
-  std::size_t number = crashed.size();
-  for (const auto& [tick, process] : crashed)
-    if (number-- <= kJudgedCrashes) ticks.push_back(tick);
-  return ticks;
+std::vector<std::uint64_t> trusted_ticks(const Experiment& experiment, const ProtocolFacts& facts) {
+  if (experiment.only_measures) return {};
+  std::set<std::uint64_t> ticks;
+  for (const std::set<std::uint64_t>& ends : ends_of_trust(experiment, facts))
+    ticks.insert_range(ends | std::views::take(kJudgedCrashes));
+  return {std::from_range, ticks};
 }
 
-void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
-                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
-  const ProtocolEntry& entry = find_protocol(experiment);
+void name_limits_of_trust(const Experiment& experiment, VerbResult& result) {
   if (experiment.only_measures) return;
+  const ProtocolFacts& facts = facts_in(experiment);
   name_never_correct(experiment, false, result);
   const char* const churned =
-      entry.has_durable ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
+      facts.has_durable ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
   if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);
-  const auto crashed = planned_crashes(experiment, entry.has_durable);
-  name_unjudged(crashed.size(), result);
-  Experiment earlier = experiment;
-  earlier.precision.reset();
-  earlier.properties.clear();
-  for (const PropertyVerdict& verdict : result.verdicts)
-    if (verdict.note.starts_with(kBrokenBeforeCrash)) earlier.properties.push_back(verdict.property);
-  verb.runs = static_cast<std::uint64_t>(result.metrics.at("runs"));
-  verb.sample_trace = false;
-  for (const std::uint64_t tick : judged_crash_ticks(experiment, entry.has_durable)) {
-    if (earlier.properties.empty() || exit_status(result) == kExitViolated) return;
-    const std::uint32_t process = crashed.at(tick);
-    std::erase_if(earlier.faults.crashes, [tick](const auto& crash) { return crash.at_tick.count >= tick; });
-    erase_listed_crashes(earlier.document,
-                         [tick](const auto& crash) { return crash.value("at_tick", std::uint64_t{0}) >= tick; });
-    earlier.max_ticks = std::min(experiment.max_ticks, tick - 1);
-    // A pause of no length keeps the run going until then.
-    earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});
-    VerbResult found = simulate(earlier, verb);
-    if (add_broken_safety(experiment, found, process, result)) result.traces = std::move(found.traces);
-  }
+  const auto [crashes, restarts] = ends_of_trust(experiment, facts);
+  name_unjudged(std::max(crashes.size(), restarts.size()), result);
+}
+
+void cut_before(const Experiment& experiment, const faults::FaultPlan& plan, const ProcessSet& correct,
+                std::uint64_t tick, world::Trace& trace) {
+  std::erase_if(trace.steps, [tick](const world::TraceStep& step) {
+    return step.tick >= tick && (step.tick > 0 || step.kind != world::EventKind::kStart);
+  });
+  std::erase_if(trace.faulty, [&](std::uint32_t id) { return correct.contains(ProcessId{id}); });
+  trace.experiment["faults"]["crashes"] = faults::write_fault_plan(plan).at("crashes");
+  if (!experiment.churn || trace.experiment.at("churn").erase("share") == 0) return;
+  // A share is taken of the processes without a planned fault, which are now more.
+  nlohmann::json& churned = trace.experiment["churn"]["processes"] = nlohmann::json::array();
+  experiment.churn->processes.for_each([&](ProcessId id) { churned.push_back(id.value); });
 }
 
 }  // namespace parley::cli

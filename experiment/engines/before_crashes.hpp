@@ -8,9 +8,6 @@ namespace parley::cli {
 
 inline constexpr std::size_t kJudgedCrashes = 8;  // each costs a monitor, or a replay
 
-// The note of a simulation's `unknown`, until simulate_before_crashes() has a run that shows the violation.
-inline constexpr const char* kBrokenBeforeCrash = "broken before a planned crash, in a run without a trace";
-
 inline constexpr const char* kChurnedAreNotCorrect = "processes under churn do not count as correct";
 
 // Adds a limit to the scope if there were more.
@@ -25,12 +22,15 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);
 
-// The ticks of the first kJudgedCrashes such crashes that the experiment plans, the latest first.
-std::vector<std::uint64_t> judged_crash_ticks(const Experiment& experiment, bool has_durable);
+// Up to which a simulated run is watched (net/sim/trusting_watch.hpp), in order: the ticks of the first kJudgedCrashes
+// such crashes, and of as many restarts, before which a uniform monitor still hears a process that keeps nothing.
+std::vector<std::uint64_t> trusted_ticks(const Experiment& experiment, const ProtocolFacts& facts);
 
-// Simulated runs are watched up to each of those (net/sim/trusting_watch.hpp). If that has found a property broken,
-// this makes them again without the crash, so that the violation has a trace.
-void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
-                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result);
+// Adds what that leaves out to the scope.
+void name_limits_of_trust(const Experiment& experiment, VerbResult& result);
+
+// Turns the trace of a simulated run into that of the run under `plan`, which is the same before `tick`.
+void cut_before(const Experiment& experiment, const faults::FaultPlan& plan, const ProcessSet& correct,
+                std::uint64_t tick, world::Trace& trace);
 
 }  // namespace parley::cli

@@ -76,15 +76,17 @@ std::uint64_t run_seed(std::uint64_t seed, std::uint64_t index) {
 struct TracedRun {
   world::Trace trace;
   bool is_whole = true;  // else it ends before the run does
+  PropertySet broken_before_crash = {};
 };
 
-TracedRun traced_run(const Experiment& experiment, const Runnable& runnable, std::uint64_t seed,
-                     const VerbOptions& verb, std::uint64_t most_bytes) {
-  sim::Options options = run_options(experiment, runnable, seed, verb);
+TracedRun traced_run(const Experiment& experiment, const Runnable& runnable, sim::Options options,
+                     std::uint64_t most_bytes) {
+  const std::uint64_t seed = options.seed;
   options.record_trace = true;
   options.most_trace_bytes = most_bytes;
   sim::RunResult result = runnable.run(options);
-  TracedRun traced{*std::move(result.trace), result.ending != sim::Ending::kStopped || !result.failure.empty()};
+  TracedRun traced{*std::move(result.trace), result.ending != sim::Ending::kStopped || !result.failure.empty(),
+                   result.broken_before_crash};
   world::Trace& trace = traced.trace;
   trace.protocol = experiment.protocol;
   trace.engine = "simulate";
@@ -93,6 +95,27 @@ TracedRun traced_run(const Experiment& experiment, const Runnable& runnable, std
   for (std::uint32_t id = 0; id < runnable.processes; ++id)
     if (!options.correct.contains(ProcessId{id})) trace.faulty.push_back(id);
   return traced;
+}
+
+// The violating run once more, up to the first crash before which the property is broken if that is how it was found.
+std::optional<world::Trace> trace_of(const RunTally::Violation& violation, const Experiment& experiment,
+                                     const Runnable& runnable, const VerbOptions& verb) {
+  sim::Options options = run_options(experiment, runnable, run_seed(verb.seed, violation.run), verb);
+  if (!violation.is_before_crash) {
+    TracedRun run = traced_run(experiment, runnable, options, kMostViolationBytes);
+    if (!run.is_whole) return std::nullopt;
+    return std::move(run.trace);
+  }
+  const std::optional<std::size_t> property = world::find_property(runnable.properties, violation.property);
+  for (const std::uint64_t tick : runnable.trusted_until) {
+    options.trusted_until = {tick};
+    options.max_ticks = std::min(experiment.max_ticks, tick);
+    TracedRun run = traced_run(experiment, runnable, options, kMostViolationBytes);
+    if (!property || !run.broken_before_crash.contains(*property)) continue;
+    runnable.cut_before(run.trace, tick);
+    return std::move(run.trace);
+  }
+  return std::nullopt;
 }
 
 // How many runs are made before they are summed up and forgotten.
@@ -224,12 +247,14 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
   }
   if (runnable.processes > kLargestTraced || (verb.ranks != nullptr && verb.ranks->rank() > 0)) return result;
   if (const auto& found = tally.violation()) {
-    TracedRun run = traced_run(experiment, runnable, run_seed(verb.seed, found->run), verb, kMostViolationBytes);
-    world::set_violation(run.trace, found->property, runnable.properties);
-    if (run.is_whole) result.traces.push_back({"simulate-violation.trace.jsonl", std::move(run.trace), true});
+    if (std::optional<world::Trace> trace = trace_of(*found, experiment, runnable, verb)) {
+      world::set_violation(*trace, found->property, runnable.properties);
+      result.traces.push_back({"simulate-violation.trace.jsonl", *std::move(trace), true});
+    }
   }
   if (result.traces.empty() && verb.sample_trace) {
-    TracedRun run = traced_run(experiment, runnable, verb.seed, verb, kMostSampleBytes);
+    TracedRun run =
+        traced_run(experiment, runnable, run_options(experiment, runnable, verb.seed, verb), kMostSampleBytes);
     if (!run.is_whole && !is_stopped(verb))
       result.lines.push_back(fmt::format("note: the trace has only the first {} steps of its run; all were checked",
                                          run.trace.steps.size()));

@@ -23,6 +23,7 @@ struct Runnable {
   std::function<sim::RunResult(const sim::Options&)> run;  // thread-safe
   PropertySet invariants = {};
   std::vector<std::uint64_t> trusted_until = {};  // as in sim::Options
+  std::function<void(world::Trace&, std::uint64_t)> cut_before = {};  // a run's trace, at one of those ticks
 };
 
 // The experiment's network, costs and timed faults.

@@ -35,9 +35,13 @@ VerbResult simulate(const Experiment& experiment, const VerbOptions& verb) {
     return own(options);
   };
   const ProtocolFacts& facts = facts_of<P>(config.honest);
+  const auto cut = [&](world::Trace& trace, std::uint64_t tick) {
+    const faults::FaultPlan plan = Running::plan_before(config, tick);
+    cut_before(experiment, plan, Running::correct_under(config, plan), tick, trace);
+  };
   return make_runs(experiment, verb,
                    {facts.properties, process_count(config), Running::correct(config), simulator, facts.invariants(),
-                    judged_crash_ticks(experiment, facts.has_durable)});
+                    trusted_ticks(experiment, facts), cut});
 }
 
 }  // namespace parley::cli

@@ -6,7 +6,6 @@
 
 #include <boost/math/distributions/students_t.hpp>
 
-#include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 
@@ -116,20 +115,23 @@ void RunTally::add(const sim::RunResult& run) {
     const bool violated = run.broken.contains(index) || (open && conclusive);
     seen.witnesses += run.witnessed.contains(index) ? 1U : 0U;
     seen.open += open && !conclusive ? 1U : 0U;
-    if (!violated) continue;
-    ++seen.violations;
-    if (!seen.violated_in) seen.violated_in = runs_;
+    const bool is_before_crash =
+        !violated && properties_[index].kind == PropertyKind::kAlways && run.broken_before_crash.contains(index);
+    if (!violated && !is_before_crash) continue;
+    if (++seen.violations == 1) {
+      seen.violated_in = runs_;
+      seen.is_before_crash = is_before_crash;
+    }
     const bool is_invariant = invariants_.contains(index);
     if ((!violation_ || (violation_->is_invariant && !is_invariant)) &&
         is_wanted(*experiment_, properties_[index].name))
-      violation_ = Violation{runs_, std::string(properties_[index].name), is_invariant};
+      violation_ = Violation{runs_, std::string(properties_[index].name), is_invariant, is_before_crash};
   }
   if (failure_.empty() && !run.failure.empty()) {
     failure_ = fmt::format("in run {} a handler {}", runs_, run.failure);
     if (!violation_) violation_ = Violation{runs_, std::string(kHandlersReturn.name)};
   }
   tested_ = tested_ | run.tested;
-  broken_before_crash_ = broken_before_crash_ | run.broken_before_crash;
   missed_.add(run);
   add_metrics(run);
   chain_ = combine(chain_, run.trace_hash);
@@ -177,12 +179,12 @@ PropertyVerdict RunTally::judge(std::size_t index, bool stopped) const {
   const auto verdict = [&property](Verdict found, std::string note) {
     return PropertyVerdict{std::string(property.name), found, 0, std::move(note)};
   };
-  if (seen.violations == 1) return verdict(Verdict::kViolated, fmt::format("in run {}", *seen.violated_in));
-  if (seen.violated_in)
-    return verdict(Verdict::kViolated,
-                   fmt::format("in {} of {} runs, first in run {}", seen.violations, runs_, *seen.violated_in));
-  if (property.kind == PropertyKind::kAlways && broken_before_crash_.contains(index))
-    return verdict(Verdict::kUnknown, kBrokenBeforeCrash);
+  if (seen.violated_in) {
+    const std::string of_runs =
+        seen.violations == 1 ? "" : fmt::format("in {} of {} runs, first ", seen.violations, runs_);
+    return verdict(Verdict::kViolated, fmt::format("{}in run {}{}", of_runs, *seen.violated_in,
+                                                   seen.is_before_crash ? ", before a planned crash or restart" : ""));
+  }
   if (property.kind == PropertyKind::kSometimes) {
     if (seen.witnesses == 0) return verdict(Verdict::kUnknown, "no run has shown it");
     return verdict(Verdict::kHolds, fmt::format("in {} of {} runs", seen.witnesses, runs_));

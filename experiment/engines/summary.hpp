@@ -58,6 +58,7 @@ class RunTally {
     std::uint64_t run = 0;
     std::string property;
     bool is_invariant = false;
+    bool is_before_crash = false;  // only so: see sim::RunResult::broken_before_crash
   };
   const std::optional<Violation>& violation() const { return violation_; }
 
@@ -71,6 +72,7 @@ class RunTally {
   // What the runs have shown of one property.
   struct Seen {
     std::optional<std::uint64_t> violated_in;  // the first
+    bool is_before_crash = false;              // in that run
     std::uint64_t violations = 0;              // runs that violate it
     std::uint64_t witnesses = 0;               // runs that showed it
     std::uint64_t open = 0;                    // runs that left it unfulfilled and say nothing by that
@@ -85,7 +87,6 @@ class RunTally {
   std::span<const PropertyInfo> properties_;
   PropertySet invariants_;
   PropertySet tested_;  // by any run
-  PropertySet broken_before_crash_;  // the same
   MissedFaultTally missed_;
   std::string failure_;  // the first of a handler
   std::vector<Seen> seen_;

@@ -208,7 +208,7 @@ struct Options {
   bool may_take_long = false;      // then neither a long step nor a lack of memory is such a failure
   std::optional<ProcessingCosts> processing = {};
   std::uint64_t min_ticks = 0;  // before this tick, a run does not end for being fulfilled
-  std::vector<std::uint64_t> trusted_until = {};  // ticks of crashes (trusting_watch.hpp)
+  std::vector<std::uint64_t> trusted_until = {};  // whole ticks of crashes and restarts (trusting_watch.hpp)
 
   bool takes_time() const { return crypto || processing; }
 

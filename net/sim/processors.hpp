@@ -87,7 +87,7 @@ class Processors {
     return take_step(self, now * CryptoCosts::kTick, message, {}, effects).after_record / CryptoCosts::kTick - now;
   }
 
-  // Whether a message that arrives now is still in the queue at a planned crash.
+  // Whether a message or a timer that is due now is still in the queue at a planned crash.
   bool crashes_first(ProcessId self, std::uint64_t now) const {
     return std::ranges::any_of(crashes_, [&](const Crash& crash) {
       return crash.process == self && now < crash.at_tick && crash.at_tick <= cores_[self.value].free_at;

@@ -53,7 +53,7 @@ class Simulation {
         attendance_(options_, Rng::stream(options.seed, 2)),
         is_warm_(options.warm_up_ticks == 0),
         watch_(config, options_),
-        trusting_(config, options_) {
+        trusting_(config, options_, scale_) {
     if (options.takes_time() && scale_.is_fine())
       stepper_.set_signing_key(processors_.emplace(options_, n_, locals_.size()).key());
     if (options.network.receive_cap) backlog_.emplace(*options.network.receive_cap);
@@ -158,7 +158,7 @@ class Simulation {
       warm_up_ = counters_;
       operations_.end_warm_up();
     }
-    if (trusting_.is_open()) trusting_.reach(scale_.whole_ticks(tick), locals_);
+    if (trusting_.is_open()) trusting_.reach(tick, locals_);
     queue_.take(tick, slot_);
     const std::uint64_t events = counters_.steps + counters_.lost;
     while (const auto plan = attendance_.take(tick)) come_or_go(*plan);
@@ -167,7 +167,9 @@ class Simulation {
     if (driver_ != nullptr && driver_due_ <= tick) driver_->wake(tick);
     deliver_slot();
     if constexpr (kHasTimers)
-      alarms_.go_off(slot_.alarms, [this](ProcessId self, const Timer& timer) { fire(self, timer); });
+      alarms_.go_off(slot_.alarms, [this](ProcessId self, const Timer& timer) {
+        if (!processors_ || !processors_->crashes_first(self, queue_.now())) fire(self, timer);
+      });
     slot_.clear();
     if (driver_ != nullptr) driver_due_ = std::max(driver_->act(tick), tick + 1);
     if (counters_.steps + counters_.lost > events) counters_.ticks = tick;

@@ -61,11 +61,16 @@ class StepWatch {
     invariants_.template note_sent<Q>(self, local, effects, options_.correct, signatures_);
   }
 
+  // Outside the sample of steps.
+  void inspect(ProcessId self, std::span<const world::LocalState<P>> locals) {
+    invariants_.inspect(self, locals, options_.correct);
+  }
+
   // Inspects a few final states, each against all others, and returns what any inspection found broken.
   PropertySet finish(std::span<const world::LocalState<P>> locals) {
     constexpr std::uint32_t kFinalStates = 4;
     for (std::uint32_t id = 0; id < std::min<std::size_t>(locals.size(), kFinalStates); ++id)
-      invariants_.inspect(ProcessId{id}, locals, options_.correct);
+      inspect(ProcessId{id}, locals);
     return invariants_.broken();
   }
 

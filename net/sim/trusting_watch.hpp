@@ -1,5 +1,6 @@
 // Up to a planned crash, a run is also one in which that crash never comes. So beside the run's own monitor, which
 // does not count the process as correct, each such crash has a monitor and a watch of invariants that trust it so long.
+// The same goes for a restart without durable state, from which on even a uniform monitor ignores a process.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +10,7 @@
 #include <variant>
 
 #include "net/sim/step_watch.hpp"
+#include "net/sim/time_scale.hpp"
 
 namespace parley::sim {
 
@@ -17,10 +19,12 @@ class TrustingWatch {
  public:
   using Locals = std::span<const world::LocalState<P>>;
 
-  // `config` must outlive this object. Only a protocol with a plan of faults (faults/mixed.hpp) has anybody to trust.
-  TrustingWatch(const typename P::Config& config, const Options& options) {
-    if constexpr (requires { P::correct_before(config, 0); })
-      for (const std::uint64_t tick : options.trusted_until) judges_.emplace_back(config, options, tick);
+  // `config` and `options` must outlive this object. Only a protocol with a plan of faults (faults/mixed.hpp) has
+  // anybody to trust. What is planned for tick 0 comes after the starts, at the first time after 0.
+  TrustingWatch(const typename P::Config& config, const Options& options, const TimeScale& scale) : options_(options) {
+    if constexpr (requires { P::plan_before(config, 0); })
+      for (const std::uint64_t tick : options.trusted_until)
+        judges_.emplace_back(config, P::plan_before(config, tick), options, scale.time_of(tick));
   }
 
   bool is_open() const { return !judges_.empty(); }
@@ -44,12 +48,12 @@ class TrustingWatch {
     }
   }
 
-  // Before the steps of that tick; with kNoLimit, after the run. Returns all that was found broken so far.
-  PropertySet reach(std::uint64_t tick, Locals locals) {
+  // Before the steps of that time; with kNoLimit, after the run. Returns all that was found broken so far.
+  PropertySet reach(std::uint64_t time, Locals locals) {
     for (auto judge = judges_.begin(); judge != judges_.end();) {
       broken_ = broken_ | judge->monitor.broken();
-      const bool is_over = tick >= judge->until_tick;
-      if (is_over) broken_ = broken_ | judge->watch.finish(locals);
+      const bool is_over = time >= judge->until;
+      if (is_over) broken_ = broken_ | last_look(*judge, locals);
       judge = is_over ? judges_.erase(judge) : std::next(judge);
     }
     return broken_;
@@ -57,17 +61,28 @@ class TrustingWatch {
 
  private:
   struct Judge {
-    Judge(const typename P::Config& config, const Options& of_run, std::uint64_t tick)
-        : until_tick(tick),
-          options(trusting(of_run, P::correct_before(config, tick))),
-          monitor(P::problem_before(config, options.correct, tick)),
+    Judge(const typename P::Config& config, const auto& plan, const Options& of_run, std::uint64_t time)
+        : until(time),
+          options(trusting(of_run, P::correct_under(config, plan))),
+          monitor(P::problem_under(config, plan, options.correct)),
           watch(config, options) {}
 
-    std::uint64_t until_tick;
+    std::uint64_t until;
     Options options;
     typename P::Problem monitor;
     StepWatch<P> watch;  // refers to `options`
   };
+
+  // A crash takes a state away before the sample of steps may have come to it.
+  PropertySet last_look(Judge& judge, Locals locals) const {
+    std::size_t looks = 64;  // each is linear in the number of processes, of which thousands may crash at once
+    for (const Crash& crash : options_.crashes) {
+      if (crash.at_tick != judge.until) continue;
+      judge.watch.inspect(crash.process, locals);
+      if (--looks == 0) break;
+    }
+    return judge.watch.finish(locals);
+  }
 
   // What a StepWatch reads of them, without a trace.
   static Options trusting(const Options& of_run, const ProcessSet& correct) {
@@ -78,6 +93,7 @@ class TrustingWatch {
     return options;
   }
 
+  const Options& options_;
   std::list<Judge> judges_;
   PropertySet broken_;
 };

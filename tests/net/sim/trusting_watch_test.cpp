@@ -26,13 +26,14 @@ struct Honesty {
   PropertySet broken() const { return violations; }
 };
 
-// Each process counts ticks. At one of them p0 shows its flaw, or p1 blames it. Flaw number k breaks property number k.
+// Each process counts ticks. At one of them one shows its flaw, or p1 blames p0. Flaw k breaks property number k.
 struct Pulses {
   struct Config {
     std::uint32_t n = 3;
     std::uint32_t t = 2;
     Flaw flaw = Flaw::kLies;
     std::uint64_t at_tick = 0;
+    std::uint32_t flawed = 0;
   };
   using State = Pulse;
   using Message = Beat;
@@ -55,7 +56,7 @@ struct Pulses {
                          Context<Pulses>& /*context*/) {}
   static void on_timer(const Config& config, State& state, const Beat& beat, Context<Pulses>& context) {
     context.set_timer(beat, Ticks{1});
-    const ProcessId actor{config.flaw == Flaw::kIsBlamed ? 1U : 0U};
+    const ProcessId actor{config.flaw == Flaw::kIsBlamed ? 1U : config.flawed};
     ++state.count;
     if (context.self() != actor || context.now().count != config.at_tick) return;
     if (config.flaw == Flaw::kRots) {
@@ -74,11 +75,11 @@ struct Pulses {
 constexpr std::uint64_t kLastTick = 30;
 constexpr std::uint64_t kEveryStep = UINT64_MAX;
 
-// p0 crashes at that tick, and p2 at tick 10.
+// The flawed process crashes at that tick, and p2 at tick 10.
 RunResult run(const Pulses::Config& config, std::uint64_t crash_tick, std::uint64_t inspections) {
   faults::FaultPlan plan;
   Options options;
-  for (const auto& [id, tick] : {std::pair<std::uint32_t, std::uint64_t>{0, crash_tick}, {2, 10}}) {
+  for (const auto& [id, tick] : {std::pair<std::uint32_t, std::uint64_t>{config.flawed, crash_tick}, {2, 10}}) {
     plan.crashes.push_back({ProcessId{id}, Ticks{tick}, {}});
     options.crashes.push_back({ProcessId{id}, tick, {}});
     options.trusted_until.push_back(tick);
@@ -102,7 +103,10 @@ TEST(TrustingWatch, AFlawCountsExactlyIfItShowsBeforeTheCrash) {
 }
 
 TEST(TrustingWatch, TheLastStateBeforeACrashIsInspectedWhateverTheSample) {
-  EXPECT_TRUE(run({.flaw = Flaw::kRots, .at_tick = 4}, 5, 1).broken_before_crash.contains(2));
+  for (const std::uint32_t flawed : {0U, 4U, 9U})
+    EXPECT_TRUE(
+        run({.n = 10, .flaw = Flaw::kRots, .at_tick = 24, .flawed = flawed}, 25, 1).broken_before_crash.contains(2))
+        << flawed;
 }
 
 }  // namespace

@@ -1,0 +1,164 @@
+"""A later crash or restart hides no violation, and makes none: crashes_test.py PROGRAM [unittest options]."""
+
+import collections
+import random
+import sys
+import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from python_case import Case
+from sample_size import small_or_whole
+
+# Each process outputs what the parameter `acts` says: triples of a process, a tick and a value.
+SCRIPTED = """\
+from parley import *
+
+@message
+class Act:
+    value: int
+
+class Alike(Monitor):
+    uniform = {uniform}
+    values: set[int]
+
+    def observe(self, who: Id, value: int) -> None:
+        self.values |= {{value}} - {{0}}
+
+    @always
+    def alike(self) -> bool:
+        return len(self.values) <= 1
+
+class Scripted(Node):
+    monitor = Alike
+    acts: Parameter[tuple[int, ...]] = ()
+
+    def on_start(self) -> None:
+        self.emit(0)
+        now = {now}
+        for who, tick, value in zip(self.acts[::3], self.acts[1::3], self.acts[2::3]):
+            if who == self.id and tick == now:
+                self.emit(value)
+            elif who == self.id and tick > now:
+                self.set_timer(tick - now, Act(value))
+
+    def on_timer(self, act: Act) -> None:
+        self.emit(act.value)
+
+    def on_act(self, sender: Id, act: Act) -> None:
+        pass
+"""
+
+# p0 holds a lock from its start. A process also takes it if `on_ping` or `on_timer` says so.
+LOCK = """\
+from parley import *
+from parley.problems import MutualExclusion
+
+@message
+class Ping:
+    hops: int
+
+class Lock(Node):
+    monitor = MutualExclusion
+    senders: list[Id]
+
+    def on_start(self) -> None:
+        self.emit(self.id == {holder})
+        {start}
+
+    def on_ping(self, sender: Id, ping: Ping) -> None:
+        self.senders.append(sender)
+        {ping}
+
+    def on_timer(self) -> None:
+        {timer}
+"""
+LAST_TICK = 12
+
+
+def is_violated(acts, crashes, is_uniform):
+    """Whether, at some tick, the processes that still count have output two values."""
+
+    def is_up(who, tick):  # a crash comes after the starts
+        spans = ((max(one["at_tick"], 1), one.get("restart_at_tick", LAST_TICK + 1)) for one in crashes if one["process"] == who)
+        return not any(begin <= tick < end for begin, end in spans)
+
+    end_of_trust = "restart_at_tick" if is_uniform else "at_tick"
+    for now in range(LAST_TICK + 1):
+        ignored = {one["process"] for one in crashes if max(one.get(end_of_trust, LAST_TICK + 1), 1) <= now}
+        if len({value for who, tick, value in acts if tick <= now and is_up(who, tick) and who not in ignored}) > 1:
+            return True
+    return False
+
+
+def draw_crashes(rng):
+    crashes = []
+    for who in rng.sample(range(3), rng.randint(1, 2)):
+        crashes.append({"process": who, "at_tick": (tick := rng.randint(0, 5))})
+        if rng.random() < 0.6:
+            crashes[-1]["restart_at_tick"] = tick + rng.randint(2, 5)
+    return crashes
+
+
+class Crashes(Case):
+    def check(self, status, name, crashes, verb="simulate", trace="simulate-violation", **experiment):
+        self.write("e.json", {"protocol": name, "n": 4, "t": 3, "faults": {"crashes": crashes}} | experiment)
+        self.parley(status, f"{verb} e.json --source {name}.py")
+        if status == 1:
+            self.parley(1, f"replay out/{trace}.trace.jsonl --source {name}.py --out replayed")
+
+    def scripted(self, status, acts, crashes, is_uniform=False, **options):
+        now = "0" if "deploy" in options else "self.now()"  # a real node's clock does not begin at 0
+        self.write("scripted.py", SCRIPTED.format(uniform=is_uniform, now=now))
+        self.check(status, "scripted", crashes, parameters={"acts": [part for act in acts for part in act]}, **options)
+
+    def lock(self, status, crash_tick, holder=0, start="pass", ping="pass", timer="pass", **experiment):
+        self.write("lock.py", LOCK.format(holder=holder, start=start, ping=ping, timer=timer))
+        for crashes in ([], [{"process": 0, "at_tick": crash_tick}]):
+            self.check(status, "lock", crashes, until="time", **experiment)
+
+    def test_verdicts_follow_a_formula(self):
+        seen = collections.Counter()
+        for seed in range(small_or_whole(16, 300)):
+            rng = random.Random(seed)
+            crashes, is_uniform = draw_crashes(rng), seed % 2 == 1
+            acts = [(crashes[0]["process"], max(0, crashes[0]["at_tick"] - rng.randint(0, 2)), 1), (3, rng.randint(0, 7), 2)]
+            expected = is_violated(acts, crashes, is_uniform)
+            seen[is_uniform, expected] += 1
+            with self.subTest(acts=acts, crashes=crashes, is_uniform=is_uniform):
+                self.scripted(int(expected), acts, crashes, is_uniform, max_ticks=LAST_TICK)
+        self.assertEqual(len(seen), 4, seen)
+
+    def test_the_starts_come_before_any_crash(self):
+        for tick, experiment in [(0, {}), (1, {}), (0, {"processing": {"send": 0.25}})]:
+            self.scripted(1, [(0, 0, 1), (1, 0, 2)], [{"process": 0, "at_tick": tick}], **experiment)
+
+    def test_a_uniform_monitor_hears_a_real_node_until_it_restarts(self):
+        crashes = [{"process": 0, "at_tick": 70, "restart_at_tick": 160}]
+        real = {"verb": "up --time-limit 3", "trace": "before-crash", "deploy": {"tick_ms": 10}}
+        self.scripted(1, [(0, 2, 1), (1, 110, 2)], crashes, True, **real)
+        self.scripted(0, [(0, 2, 1), (1, 240, 2)], crashes, True, **real)
+
+    def test_one_process_does_not_use_up_the_judged_crashes(self):
+        crashes = [{"process": 0, "at_tick": tick, "restart_at_tick": tick + 1} for tick in range(2, 22, 2)]
+        self.scripted(1, [(1, 30, 1), (2, 30, 2)], [*crashes, {"process": 1, "at_tick": 31}])
+
+    def test_the_trace_keeps_those_that_a_share_of_churn_has_chosen(self):
+        churn = {"share": 0.34, "lifetime": 1, "downtime": 1}
+        self.scripted(1, [(5, 2, 1), (0, 3, 2)], [{"process": 5, "at_tick": 9}], n=6, t=5, churn=churn)
+
+    def test_the_trace_has_the_same_order_of_deliveries(self):
+        ping = "self.id in (1, 2) and ping.hops == 0 and self.broadcast(Ping(1)); "
+        ping += "self.id == 3 and self.senders == [1, 2, 1] and self.emit(True)"
+        self.lock(1, 10, start="self.id in (1, 2) and self.broadcast(Ping(0))", ping=ping)
+
+    def test_the_trace_has_the_last_part_of_a_tick(self):
+        self.lock(1, 2, start="self.id == 0 and self.send(1, Ping(0))", ping="self.emit(True)", processing={"send": 0.25})
+
+    def test_no_timer_overtakes_a_message_that_waits_until_the_crash(self):
+        start = "self.set_timer(10) if self.id == 0 else self.send(0, Ping(0))"
+        self.lock(0, 20, holder=1, start=start, timer="self.emit(len(self.senders) < 3)", processing={"receive": 30})
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
