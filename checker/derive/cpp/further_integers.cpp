@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <limits>
 
+#include "checker/derive/cpp/procession.hpp"
+
 namespace parley::derive::cpp {
 namespace {
 
@@ -113,6 +115,8 @@ class Outcomes final : public Scout, Observer {
     return found;
   }
 
+  const Conduct& conduct() const { return conduct_; }
+
   // Whether the code's own comparison gets a new number that does not come nearer, as that of `size % 9 == 0` does.
   bool counts_beyond(const Outcomes& fewer) const {
     return std::ranges::any_of(bounds_, [&](const auto& entry) {
@@ -171,6 +175,7 @@ class Outcomes final : public Scout, Observer {
       is_promising_ |= met_by_counts_.insert(left).second;
       return;
     }
+    conduct_.add(operands);
     if (address != nullptr) is_promising_ |= sites_[address].add(left, right);
     for (const bool is_left : {false, true}) {
       if (is_on_trial(is_left ? right : left, bytes)) continue;
@@ -186,6 +191,7 @@ class Outcomes final : public Scout, Observer {
     std::vector<Path> found = paths_of(machines_.front(), state, inputs);
     const std::ptrdiff_t before = emitted_[state];
     for (const Path& path : found) {
+      conduct_.add(path);
       const State next{std::get<0>(state), path.control, path.own};
       if (path.ending != Path::Ending::kReturns) continue;
       const std::ptrdiff_t emitted = before + std::ranges::count(path.effects, Effect::Kind::kEmit, &Effect::kind);
@@ -216,6 +222,7 @@ class Outcomes final : public Scout, Observer {
 
   const Code& code_;
   Integers trial_;
+  Conduct conduct_;
   std::map<void*, Site> sites_;
   std::map<Bound, Site> bounds_;
   std::set<std::uint64_t> met_by_counts_;
@@ -254,6 +261,15 @@ class Chooser {
       if (advance->is_endless && gap.span() >= kMostWithFurther) throw too_many_at(code_, advance->line);
       add_next(gap, advance->line);
     }
+  }
+
+  void refuse_hidden_count(const Gap& gap) {
+    if (!has_more(gap)) return;
+    if (!outcomes_) outcomes_.emplace(code_, listed_);
+    const Conduct conduct = conduct_in_procession(code_, listed_, gap.after(taken(gap)));
+    const std::optional<SourceLine> line = conduct.first_beyond(outcomes_->conduct(), *code_.places);
+    if (line && outcomes_->is_whole()) throw too_many_at(code_, *line);
+    may_need_more_ = may_need_more_ || line;
   }
 
   void find_twins(const Gap& gap) {
@@ -318,6 +334,7 @@ Coverage with_further_integers(const Code& code, Integers listed, const OpenGaps
   for (const Gap& gap : gaps.compared) chooser.add_one(gap);
   for (const Gap& gap : gaps.compared) chooser.add_those_told_apart(gap);
   for (const Gap& gap : gaps.indexes) chooser.add_those_told_apart(gap);
+  for (const Gap& gap : gaps.compared) chooser.refuse_hidden_count(gap);
   for (const Gap& gap : gaps.compared) chooser.find_twins(gap);
   return std::move(chooser).coverage();
 }

@@ -2,7 +2,8 @@
 //
 // 1. A gap needs two, as agreement does. A listed integer serves as the second if the code treats it like one.
 // 2. A gap needs one more as long as further integers let a comparison of the user's end in a new way, or bring it
-//    nearer to that. Such code tells three integers apart, or counts them.
+//    nearer to that. Such code tells three integers apart, or counts them. A count that no comparison shows is refused
+//    (procession.hpp).
 // 3. Votes may be split among still more, so the last integer stands for all those (Twins in words.hpp).
 #pragma once
 

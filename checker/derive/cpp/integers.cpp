@@ -300,8 +300,11 @@ class Lister {
     const Integers others = without(rest, members == 0 ? first : covered);
     const std::size_t listed = lessons_.listed.size();
     const Extent extent = search_once(rest, others);
-    if (!may_be_index(gap) || rest.span() < 3 || lessons_.listed.size() > listed) return extent.is_whole;
+    const bool is_of_byte = gap.low >= 0 && gap.high <= UINT8_MAX && ranges_.contains({0, gap.high});  // needs no bound
+    if ((!may_be_index(gap) && !is_of_byte) || rest.span() < 3 || lessons_.listed.size() > listed)
+      return extent.is_whole;
     if (extent.paths * rest.span() <= kMostPathsForTable) return search(rest, members_of(rest), others).is_whole;
+    if (!may_be_index(gap)) return extent.is_whole;
     // A constant that the code only tests for, such as the sender's value, is no bound: both sides get the same tests.
     const std::vector<Gap> gaps = gaps_between(lessons_.listed, ranges_);
     const auto above = std::ranges::upper_bound(gaps, gap);

@@ -49,6 +49,7 @@ class Machine final : public Handlers {
 
   const std::set<std::int64_t>& integers() const { return words_.integers; }
   std::vector<std::int64_t> integers_in_output(Item item) const { return integers_in(words_.outputs[item].ref()); }
+  std::vector<std::int64_t> integers_in_message(Item item) const { return integers_in(words_.messages[item].ref()); }
   void begin() override;
   const Vocabulary& vocabulary() const override { return words_.vocabulary; }
   std::vector<Path> paths(Who name, Item control, const Record& own, const std::vector<Input>& inputs,

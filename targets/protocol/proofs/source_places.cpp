@@ -21,6 +21,30 @@ int likeness_to_declaration(std::string_view line, std::string_view word) {
   return likeness;
 }
 
+bool has_any(std::string_view text, std::initializer_list<std::string_view> parts) {
+  return std::ranges::any_of(parts, [text](std::string_view part) { return text.contains(part); });
+}
+
+// "clamp" of "_ZSt5clampImE...", and "__sort_fn" of "_ZNKSt6ranges9__sort_fnclI...".
+std::string_view library_name_in(std::string_view mangled) {
+  for (;;) {
+    mangled.remove_prefix(std::min(mangled.find_first_of("0123456789"), mangled.size()));
+    std::size_t length = 0;
+    mangled = {std::from_chars(mangled.begin(), mangled.end(), length).ptr, mangled.end()};
+    const std::string_view name = mangled.substr(0, length);
+    if (name != "ranges" && name != "__detail") return name;
+    mangled.remove_prefix(name.size());
+  }
+}
+
+// Whether the function only chooses a method or a capacity by size.
+bool is_scalable(std::string_view function, std::string_view file) {
+  const std::string_view name = library_name_in(function);
+  if (file.contains("/ranges_algo.h")) return has_any(name, {"sort", "heap", "merge", "select", "nth_element"});
+  if (file.contains("/stl_algo.h")) return !has_any(name, {"min", "max", "clamp"});
+  return has_any(file, {"/stl_heap.h", "deque", "bvector", "hashtable", "basic_string"});
+}
+
 }  // namespace
 
 SourcePlaces::SourcePlaces(const SourceFolder& folder) : files_{folder.protocol} {
@@ -45,7 +69,7 @@ derive::SourceLine SourcePlaces::of_word(std::string_view word) {
 }
 
 const std::string& SourcePlaces::lines_of(std::span<void* const> stack) {
-  std::vector<std::string> command{"addr2line", "--inlines", "--exe", build};
+  std::vector<std::string> command{"addr2line", "--inlines", "--functions", "--exe", build};
   const std::size_t without_addresses = command.size();
   for (void* const address : stack)
     // One byte back is within the call, and not after it.
@@ -61,13 +85,10 @@ std::optional<derive::SourceLine> SourcePlaces::of_stack(std::span<void* const> 
 }
 
 std::optional<derive::SourceLine> SourcePlaces::of_comparison(std::span<void* const> stack) {
-  // These choose a method or a capacity by size.
-  constexpr std::array kScalable{"/stl_algo.h", "/stl_heap.h", "deque", "bvector", "hashtable", "basic_string"};
   std::istringstream lines(lines_of(stack));
-  for (std::string line; std::getline(lines, line);) {
+  for (std::string function, line; std::getline(lines, function) && std::getline(lines, line);) {
     if (auto place = first_in(line)) return place;
-    const auto has = [&](const char* part) { return line.find(part) != std::string::npos; };
-    if (std::ranges::any_of(kScalable, has) || !(has("/c++/") || has("/boost/") || has("/derive/cpp/"))) break;
+    if (is_scalable(function, line) || !has_any(line, {"/c++/", "/boost/", "/derive/cpp/"})) break;
   }
   return std::nullopt;
 }

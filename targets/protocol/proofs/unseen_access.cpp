@@ -115,7 +115,9 @@ class CodeScan {
     if (is_void_pointer || name.starts_with("__builtin_") || (is_among(name, kWordsOfBytes) && word(at + 1) != "."))
       return fmt::format("`{}{}` could get at the bytes of a count or an id; use the values themselves", name,
                          is_void_pointer ? "*" : "");
-    if (name == "const_cast" || (name == "mutable" && word(at - 1) != ")"))
+    if (name == "long" && word(at + 1) == "double") return "comparisons of `long double` are not seen; use double";
+    const bool is_of_lambda = word(at - 1) == ")" || is_among(word(at + 1), " { - noexcept ");
+    if (name == "const_cast" || (name == "mutable" && !is_of_lambda))
       return fmt::format("`{}` could let other code put n into the Config; compute it in the handler", name);
     if (is_among(name, kWordsOfTypes) || is_trait(at) || (name == "template" && word(at + 2) == ">"))
       return fmt::format("`{}` could tell a symbolic count or id from a plain one; test values, and no types", name);

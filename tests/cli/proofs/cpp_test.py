@@ -63,6 +63,7 @@ UNSEEN = [
     ("bool big(std::uint32_t t) { return t > 1; }\nbool big(auto) { return false; }", "big(config.t)", "another overload"),
     ("", "(config.t > 1 ? config.n : 0) > 1", "give both sides of ?:"),
     ("", "std::format(\"{}\", value) == \"77\"", "`std::format` is not followed"),
+    ("", "static_cast<long double>(value) == 77", "`long double` are not seen"),
     ("inline std::uint32_t cached = 0;", "cached > 1", "`cached` is a global"),
 ]
 
@@ -88,6 +89,9 @@ UNSAFE_WAYS = {
     "counts_in_monitor": claims_to_each(range(4)),
     "counts_slots": claims_to_leader(*range(7)),
     "fills_array": claims_to_leader(*range(7)),
+    "fills_table": claims_to_leader(*range(10)),
+    "counts_in_batches": claims_to_leader(*range(10)),
+    "counts_in_clamp": claims_to_leader(*range(201)),
     "counts_outputs": claims_to_leader(*range(5)),
     "counts_timers": claims_to_leader(*range(5)) + ["fire p0"] * 5,
 }
@@ -181,7 +185,7 @@ class Cpp(Case):
         self.parley(1, f"test flaw.scenario --source '{source}'", "violated")
 
     def test_no_flaw_is_proved_that_needs_other_integers(self):
-        sample = ["after_own_message", "in_table", "in_text", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
+        sample = ["after_own_message", "in_table", "in_text", "fills_table", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
         for way in small_or_whole(sample, UNSAFE_WAYS | STUCK_WAYS):
             with self.subTest(way):
                 name = "progress" if way in STUCK_WAYS else "safety"
@@ -190,7 +194,7 @@ class Cpp(Case):
                     self.show_flaw(way, (UNSAFE_WAYS | STUCK_WAYS)[way], name)
 
     def test_code_that_only_keeps_integers_is_proved(self):
-        for way in ["keeps_set", "checks_index", "searches_list", "adds_first_votes"]:
+        for way in ["keeps_set", "checks_index", "searches_list", "sorts_list", "adds_first_votes"]:
             with self.subTest(way):
                 self.verify_way(0, way)
                 self.assertNotIn("may be missed", self.said)

@@ -43,6 +43,9 @@ enum class Way : std::uint8_t {
   kCountsInSwitch,
   kCountsSlots,
   kFillsArray,
+  kFillsTable,
+  kCountsInBatches,
+  kCountsInClamp,
   kCountsInMonitor,
   kCountsOutputs,
   kCountsTimers,
@@ -57,6 +60,7 @@ enum class Way : std::uint8_t {
   kKeepsSet,
   kChecksIndex,
   kSearchesList,
+  kSortsList,
   kAddsFirstVotes,
 };
 
@@ -75,6 +79,7 @@ struct State {
   std::set<Value> seen;
   std::array<Value, 6> list{};
   std::vector<Value> found;
+  std::array<std::optional<Value>, 9> table{};
   std::array<bool, 12> slots{};
   ProcessSet voters;
   PerProcess<std::optional<Value>> votes;
@@ -259,6 +264,10 @@ struct Protocol {
       case Way::kCountsInSwitch: return is_ninth(state.seen.size());
       case Way::kCountsSlots: return fills_slot(state, index) && ++state.steps == 7;
       case Way::kFillsArray: return append(state, value);
+      case Way::kFillsTable: return !finds_room(state, value);
+      case Way::kCountsInBatches: return state.seen.insert(value), (state.seen.size() + 8) / 9 > 1;
+      case Way::kCountsInClamp: return state.seen.insert(value), is_clamped(state.seen.size());
+      case Way::kSortsList: return place_in(state.found, value), std::ranges::sort(state.found), state.found.empty();
       case Way::kSearchesList: return place_in(state.found, value) >= state.found.size();
       case Way::kKeepsLargest: return state.kept < value;
       case Way::kKeepsSet: return !state.seen.contains(value);
@@ -269,6 +278,8 @@ struct Protocol {
   }
 
   static constexpr std::size_t kLimit = 9;
+
+  static bool is_clamped(std::size_t size) { return std::clamp(size, 0UZ, 200UZ) < size; }
 
   static bool is_too_large(Value size, Value most) { return size > most; }
 
@@ -286,6 +297,15 @@ struct Protocol {
 
   static bool fills_slot(State& state, std::size_t index) {
     return index < state.slots.size() && !std::exchange(state.slots[index], true);
+  }
+
+  static bool finds_room(State& state, Value value) {
+    for (std::optional<Value>& slot : state.table) {
+      if (slot && *slot != value) continue;
+      slot = value;
+      return true;
+    }
+    return false;
   }
 
   static std::size_t place_in(std::vector<Value>& list, Value value) {

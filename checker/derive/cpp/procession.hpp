@@ -1,0 +1,27 @@
+// Code may count the different integers in messages where no comparison shows it: a table fills up, or their number is
+// divided. A search with so many integers is too large, so one process only hears them one after the other. If it then
+// does what it never does with the listed integers, those do not stand for all.
+#pragma once
+
+#include "checker/derive/cpp/scout.hpp"
+
+namespace parley::derive::cpp {
+
+// What the code has been seen to do.
+class Conduct {
+ public:
+  void add(const Operands& operands);
+  void add(const Path& path);
+
+  // A line of the user's at which `known` has nothing like it.
+  std::optional<SourceLine> first_beyond(const Conduct& known, Places& places) const;
+
+ private:
+  std::set<std::pair<void*, int>> signs_;  // of the difference of the operands, at each site
+  std::set<std::tuple<SourceLine, Path::Ending, std::set<Effect::Kind>>> deeds_;
+};
+
+// With the first integers of `rest`, of which none is listed.
+Conduct conduct_in_procession(const Code& code, const Integers& listed, const Gap& rest);
+
+}  // namespace parley::derive::cpp
