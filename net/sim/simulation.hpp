@@ -329,13 +329,9 @@ class Simulation {
   }
 
   void arm(ProcessId self, const Timer& timer, TickRange after) {
-    if (scale_.is_fine()) {
-      if (driver_ != nullptr && driver_->holds(self, timer)) return;
-      for (Ticks* bound : {&after.least, &after.most})
-        bound->count = scale_.time_of(std::max<std::uint64_t>(1, bound->count));
-    }
+    if (scale_.is_fine() && driver_ != nullptr && driver_->holds(self, timer)) return;
     const std::uint64_t from = may_hold_ ? times_.worked : queue_.now();
-    alarms_.set(self, timer, options_.awake_at(self, from + draw_ticks(after, network_rng_)));
+    alarms_.set(self, timer, options_.awake_at(self, from + draw_ticks(scale_.delay_of(after), network_rng_)));
   }
 
   RunResult result(Ending ending) {

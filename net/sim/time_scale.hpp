@@ -7,6 +7,7 @@
 
 #include "net/sim/options.hpp"
 #include "net/sim/run_result.hpp"
+#include "protocols/core/effects.hpp"
 
 namespace parley::sim {
 
@@ -19,6 +20,12 @@ class TimeScale {
 
   std::uint64_t time_of(std::uint64_t ticks) const {
     return is_fine_ ? std::min(ticks, kBeyondAnyRun) * CryptoCosts::kTick : ticks;
+  }
+  // That of a timer is at least one tick, and not just one part.
+  TickRange delay_of(TickRange after) const {
+    if (is_fine_)
+      for (Ticks* bound : {&after.least, &after.most}) bound->count = time_of(std::max<std::uint64_t>(1, bound->count));
+    return after;
   }
   std::uint64_t whole_ticks(std::uint64_t time) const { return is_fine_ ? time / CryptoCosts::kTick : time; }
   std::uint64_t remainder(std::uint64_t time) const { return is_fine_ ? time % CryptoCosts::kTick : 0; }

@@ -76,7 +76,12 @@ inline const std::vector<Ban> kBans{
      {},
      {"tests/net/tcp/kill_test.cpp"}},
     {"using namespace std", word(R"(\busing\s+namespace\s+std\s*;)"), "name what is used", {}, {}},
-    {"macro", word(R"(^\s*#\s*define\b)"), "use a constant, a template or a function", {}, {}},
+    // The exception tells other headers that it was included.
+    {"macro",
+     word(R"(^\s*#\s*define\b)"),
+     "use a constant, a template or a function",
+     {},
+     {"checker/campaign/probe/checked_iterators.hpp"}},
     {"new", word(R"(\bnew(?<![.>]new)\s+[\w:(<])"), "use a value, a container or std::make_unique", {}, {}},
     {"delete", word(R"(\bdelete(\s*\[\s*\])?\s+[\w*(])"), "let an owner destroy it", {}, {}},
     {"malloc", word(R"(\b(malloc|calloc|realloc)\s*\()"), "use a container", {}, {"tests/allocations.hpp"}},
