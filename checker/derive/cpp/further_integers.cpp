@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "checker/derive/cpp/procession.hpp"
+#include "protocols/core/reflect/access.hpp"
 
 namespace parley::derive::cpp {
 namespace {
@@ -24,6 +25,21 @@ NotDerivable too_many_at(const Code& code, const SourceLine& line) {
       line, fmt::format("the code counts the different integers in messages, or needs more than {} of them at once; "
                         "use an enumeration",
                         kMostWithFurther));
+}
+
+// Whether it has an array or a list with different integers, and with more places than the listed ones can overfill.
+bool has_spare_places(reflect::ConstRef value, std::size_t listed) {
+  if (value.type->kind == reflect::Kind::kErased) return false;
+  std::size_t places = 0;
+  bool has_any = false;
+  reflect::for_each_part(value, [&](reflect::ConstRef part) {
+    ++places;
+    has_any = has_any || has_spare_places(part, listed);
+  });
+  // A list with a place for each may just have grown.
+  const bool is_long = (value.type->kind == reflect::Kind::kArray && places >= listed) ||
+                       (value.type->kind == reflect::Kind::kSequence && places > listed);
+  return has_any || (is_long && Integers(std::from_range, integers_in(value)).size() > 1);
 }
 
 // A comparison that gets further with more integers.
@@ -116,6 +132,7 @@ class Outcomes final : public Scout, Observer {
   }
 
   const Conduct& conduct() const { return conduct_; }
+  bool has_table() const { return has_table_; }
 
   // Whether the code's own comparison gets a new number that does not come nearer, as that of `size % 9 == 0` does.
   bool counts_beyond(const Outcomes& fewer) const {
@@ -189,6 +206,8 @@ class Outcomes final : public Scout, Observer {
   bool is_over() const override { return false; }
   std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) override {
     std::vector<Path> found = paths_of(machines_.front(), state, inputs);
+    if (const auto value = machines_.front().state_of(std::get<1>(state)); value && trial_.empty() && !has_table_)
+      has_table_ = has_spare_places(*value, machines_.front().integers().size());
     const std::ptrdiff_t before = emitted_[state];
     for (const Path& path : found) {
       conduct_.add(path);
@@ -223,6 +242,7 @@ class Outcomes final : public Scout, Observer {
   const Code& code_;
   Integers trial_;
   Conduct conduct_;
+  bool has_table_ = false;
   std::map<void*, Site> sites_;
   std::map<Bound, Site> bounds_;
   std::set<std::uint64_t> met_by_counts_;
@@ -263,13 +283,21 @@ class Chooser {
     }
   }
 
-  void refuse_hidden_count(const Gap& gap) {
+  // Returns what the code has done in the procession.
+  Conduct add_until_one_is_dropped(const Gap& gap) {
+    if (!has_more(gap)) return {};
+    ProcessionResult procession = hold_procession(code_, listed_, gap.after(taken(gap)));
+    while (listed_.size() <= procession.capacity && has_more(gap)) add_next(gap, code_.places->of_word("State"));
+    return std::move(procession.conduct);
+  }
+
+  void refuse_hidden_count(const Gap& gap, const Conduct& conduct) {
     if (!has_more(gap)) return;
     if (!outcomes_) outcomes_.emplace(code_, listed_);
-    const Conduct conduct = conduct_in_procession(code_, listed_, gap.after(taken(gap)));
     const std::optional<SourceLine> line = conduct.first_beyond(outcomes_->conduct(), *code_.places);
     if (line && outcomes_->is_whole()) throw too_many_at(code_, *line);
-    may_need_more_ = may_need_more_ || line;
+    // A table may fill in a way that no procession takes.
+    may_need_more_ = may_need_more_ || line || outcomes_->has_table();
   }
 
   void find_twins(const Gap& gap) {
@@ -332,9 +360,11 @@ Coverage with_further_integers(const Code& code, Integers listed, const OpenGaps
   Chooser chooser(code, std::move(listed));
   if (gaps.negative) chooser.add_one(*gaps.negative);
   for (const Gap& gap : gaps.compared) chooser.add_one(gap);
+  std::map<Gap, Conduct> conducts;
+  for (const Gap& gap : gaps.compared) conducts[gap] = chooser.add_until_one_is_dropped(gap);
   for (const Gap& gap : gaps.compared) chooser.add_those_told_apart(gap);
   for (const Gap& gap : gaps.indexes) chooser.add_those_told_apart(gap);
-  for (const Gap& gap : gaps.compared) chooser.refuse_hidden_count(gap);
+  for (const auto& [gap, conduct] : conducts) chooser.refuse_hidden_count(gap, conduct);
   for (const Gap& gap : gaps.compared) chooser.find_twins(gap);
   return std::move(chooser).coverage();
 }

@@ -165,6 +165,11 @@ void Machine::begin() {
   list_messages();
 }
 
+std::optional<reflect::ConstRef> Machine::state_of(Item control) const {
+  if (control <= kOutside) return std::nullopt;
+  return controls_.at(control).state.ref();
+}
+
 Item Machine::number_of(const std::string& key, Control after) {
   const auto [entry, is_new] =
       numbers_.emplace(std::tuple{key, after.condition, after.before}, static_cast<Item>(controls_.size()));
@@ -288,6 +293,7 @@ bool Machine::learn_matching_cells(const Control& control, const std::vector<Pat
 
 std::vector<Path> Machine::paths(Who name, Item control, const Record& own, const std::vector<Input>& inputs,
                                  Feasibility is_feasible) {
+  if (code_.stop != nullptr && *code_.stop) throw NotDerivable("stopped while the automaton was derived");
   Step::Start start{name, &controls_.at(control), &own, {}, &is_feasible};
   if (words_.twins.empty() || control <= kOutside) return paths_with(start, control, inputs);
   Items& cells = matching_cells_[{name, control, own}];

@@ -1,6 +1,7 @@
 // The Handlers of a protocol in C++: runs its symbolic build (runtime.hpp) from one control along all paths.
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <span>
 
@@ -33,6 +34,7 @@ struct Code {
   std::int64_t resilience = 0;
   std::set<Who> names;  // in the Config
   Places* places = nullptr;
+  const std::atomic<bool>* stop = nullptr;
 };
 
 // Throws NotDerivable unless the engine can list the messages, and print the timers and outputs.
@@ -50,6 +52,8 @@ class Machine final : public Handlers {
   const std::set<std::int64_t>& integers() const { return words_.integers; }
   std::vector<std::int64_t> integers_in_output(Item item) const { return integers_in(words_.outputs[item].ref()); }
   std::vector<std::int64_t> integers_in_message(Item item) const { return integers_in(words_.messages[item].ref()); }
+  // None before the start, and outside of within_bounds.
+  std::optional<reflect::ConstRef> state_of(Item control) const;
   void begin() override;
   const Vocabulary& vocabulary() const override { return words_.vocabulary; }
   std::vector<Path> paths(Who name, Item control, const Record& own, const std::vector<Input>& inputs,

@@ -24,7 +24,7 @@ class Procession final : public Scout, Observer {
     machines_.emplace_back(code, Coverage{std::move(integers)}, static_cast<Observer*>(this)).begin();
   }
 
-  Conduct conduct;
+  ProcessionResult result;
 
  private:
   // The messages are numbered anew too.
@@ -42,7 +42,7 @@ class Procession final : public Scout, Observer {
   }
 
   void see(const Operands& operands) override {
-    if (is_marching_) conduct.add(operands);
+    if (is_marching_) result.conduct.add(operands);
   }
   bool is_over() const override { return beginnings_ >= kMostBeginnings; }
 
@@ -70,19 +70,31 @@ class Procession final : public Scout, Observer {
     for (const std::vector<Item>& messages : turns_) {
       if (form >= messages.size()) break;
       std::vector<Path> paths = paths_of(machines_.front(), state, {{Input::Kind::kMessage, messages[form], origin}});
-      for (const Path& path : paths) conduct.add(path);
+      for (const Path& path : paths) result.conduct.add(path);
       if (paths.size() > kMostPathsOfStep) break;
       std::erase_if(paths, [&](const Path& path) {
         return path.ending != Path::Ending::kReturns || path.control == std::get<1>(state);
       });
+      const std::size_t held = held_in(state);
+      if (!paths.empty()) {
+        // After an effect, such as a decision, a process may listen no more.
+        const Path& next = *std::ranges::min_element(paths, {}, [](const Path& path) { return path.effects.size(); });
+        state = {std::get<0>(state), next.control, next.own};
+      }
+      if (held_in(state) <= held) result.capacity = std::max(result.capacity, held);
       if (paths.empty()) break;
-      // After an effect, such as a decision, a process may listen no more.
-      const Path& next = *std::ranges::min_element(paths, {}, [](const Path& path) { return path.effects.size(); });
-      state = {std::get<0>(state), next.control, next.own};
       ++taken;
     }
     is_marching_ = false;
     return taken > 1;
+  }
+
+  std::size_t held_in(const State& state) const {
+    const std::optional<reflect::ConstRef> value = machines_.front().state_of(std::get<1>(state));
+    if (!value) return 0;
+    Integers held(std::from_range, integers_in(*value));
+    std::erase_if(held, [&](std::int64_t one) { return !rest_.contains(one); });
+    return held.size();
   }
 
   const Integers& listed_;
@@ -114,7 +126,7 @@ std::optional<SourceLine> Conduct::first_beyond(const Conduct& known, Places& pl
   return std::nullopt;
 }
 
-Conduct conduct_in_procession(const Code& code, const Integers& listed, const Gap& rest) {
+ProcessionResult hold_procession(const Code& code, const Integers& listed, const Gap& rest) {
   for (std::uint64_t length = std::min(kLongestProcession - 1, rest.span()) + 1; length >= 4; length -= length / 4) {
     std::optional<Procession> procession;
     try {
@@ -122,7 +134,7 @@ Conduct conduct_in_procession(const Code& code, const Integers& listed, const Ga
     } catch (const NotDerivable&) {  // before its search, of too many messages; else of too many paths
       if (!procession) continue;
     }
-    return std::move(procession->conduct);
+    return std::move(procession->result);
   }
   return {};
 }

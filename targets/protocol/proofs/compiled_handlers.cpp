@@ -49,7 +49,7 @@ class WithoutProbe {
 
 class CompiledHandlers final : public derive::Handlers {
  public:
-  CompiledHandlers(const std::filesystem::path& folder, const Experiment& experiment)
+  CompiledHandlers(const std::filesystem::path& folder, const Experiment& experiment, const std::atomic<bool>* stop)
       : folder_(read_source_folder(folder, installation().includes)),
         places_(folder_),
         without_probe_(*loaded_module(experiment.protocol).table, folder) {
@@ -61,6 +61,7 @@ class CompiledHandlers final : public derive::Handlers {
       derive::cpp::require_plain_values(*values[value_slot::kMessage].type, *values[value_slot::kTimer].type,
                                         *values[value_slot::kOutput].type, places_);
       load(experiment);
+      code_.stop = stop;
       code_.facts = &module.table->facts;
       code_.resilience = resilience_of(module, experiment);
       named_processes(config).for_each([&](ProcessId id) { code_.names.insert(static_cast<derive::Who>(id.value)); });
@@ -122,8 +123,9 @@ class CompiledHandlers final : public derive::Handlers {
 
 }  // namespace
 
-std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path& folder, const Experiment& experiment) {
-  return std::make_unique<CompiledHandlers>(folder, experiment);
+std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path& folder, const Experiment& experiment,
+                                                    const std::atomic<bool>* stop) {
+  return std::make_unique<CompiledHandlers>(folder, experiment, stop);
 }
 
 world::Scope scope_of_compiled_handlers() {

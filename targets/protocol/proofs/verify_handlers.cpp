@@ -49,7 +49,7 @@ VerbOutcome verify_handlers(const VerbCall& call) {
                      "expected a protocol without synchronous rounds, since a proof lets timers fire at any time; "
                      "use attack or explore");
   const auto handlers = hosted == nullptr
-                            ? compiled_handlers(command.source, experiment)
+                            ? compiled_handlers(command.source, experiment, &stop)
                             : derive::remote_handlers(hosted->run_symbolically(experiment), experiment.explore.values);
   const StopRelay relay(stop);
   VerifyOptions options{.specs = command.specs, .threads = command.threads, .stop = relay.token()};

@@ -44,6 +44,8 @@ enum class Way : std::uint8_t {
   kCountsSlots,
   kFillsArray,
   kFillsTable,
+  kEvicts,
+  kFillsTableOnRepeat,
   kCountsInBatches,
   kCountsInClamp,
   kCountsInMonitor,
@@ -265,6 +267,8 @@ struct Protocol {
       case Way::kCountsSlots: return fills_slot(state, index) && ++state.steps == 7;
       case Way::kFillsArray: return append(state, value);
       case Way::kFillsTable: return !finds_room(state, value);
+      case Way::kEvicts: return is_forgotten(state, value);
+      case Way::kFillsTableOnRepeat: return std::exchange(state.kept, value) == value && !finds_room(state, value);
       case Way::kCountsInBatches: return state.seen.insert(value), (state.seen.size() + 8) / 9 > 1;
       case Way::kCountsInClamp: return state.seen.insert(value), is_clamped(state.seen.size());
       case Way::kSortsList: return place_in(state.found, value), std::ranges::sort(state.found), state.found.empty();
@@ -297,6 +301,14 @@ struct Protocol {
 
   static bool fills_slot(State& state, std::size_t index) {
     return index < state.slots.size() && !std::exchange(state.slots[index], true);
+  }
+
+  // The first integer is kept apart, and is expected to stay in the table.
+  static bool is_forgotten(State& state, Value value) {
+    if (std::ranges::contains(state.table, std::optional(value))) return false;
+    std::shift_right(state.table.begin(), state.table.end(), 1);
+    state.table.front() = value;
+    return std::exchange(state.kept, state.kept.value_or(value)) == value;
   }
 
   static bool finds_room(State& state, Value value) {
