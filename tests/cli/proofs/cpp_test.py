@@ -254,7 +254,7 @@ class Cpp(Case):
     @unittest.skipUnless(IS_WHOLE, "each case is a compilation")
     def test_what_gets_past_the_symbolic_types_is_unknown(self):
         self.run_words(0, [PARLEY, "new", "demo"])
-        starter = (self.folder / "demo/demo.hpp").read_text()
+        starter = (self.folder / "demo/demo.hpp").read_text().replace("#include <optional>", "#include <format>\n#include <optional>")
         for before, condition, advice in UNSEEN:
             with self.subTest(condition):
                 self.write("demo/demo.hpp", starter)

@@ -18,7 +18,8 @@ TEST(UnseenAccess, CodeThatCouldGetPastTheSymbolicTypesIsRefusedWithItsLine) {
         "sizeof(n)", "union U {};", "std::is_integral_v<decltype(n)>", "std::is_same_v<decltype(n), Value>",
         "std::is_same<decltype(n), Echo>", "requires { n.x; }", "catch (unsigned)", "template <> struct S<unsigned>;",
         "int f(unsigned) {} int f(auto) {}", "template <class T> int f(T) {} auto f(unsigned) const -> int {}",
-        "int f(SymbolicCount) {} int f(long) {}", "mutable unsigned n;", "const_cast<Config&>(config)"}) {
+        "int f(SymbolicCount) {} int f(long) {}", "mutable unsigned n;", "[[maybe_unused]] mutable unsigned n;",
+        "long double x;", "const_cast<Config&>(config)"}) {
     const std::optional<UnseenAccess> found = access_in(code);
     ASSERT_TRUE(found) << code;
     EXPECT_EQ(found->place, (derive::SourceLine{"a.hpp", 7})) << code;
@@ -30,7 +31,7 @@ TEST(UnseenAccess, OrdinaryCodePasses) {
   for (const char* code :
        {"std::is_same_v<std::decay_t<decltype(m)>, Echo>", "sizeof...(Ts)", "f(\"sizeof \\\" union\", R\"(asm\")\");",
         "int f(Echo) {} int f(Ready) {}", "int f(SymbolicCount, Echo) {} int f(SymbolicCount, Ready) {}",
-        "int f(auto) {} int g() { if (f(1)) { return f(2) ? f(3) : 0; } }", "[a]() mutable {}",
+        "int f(auto) {} int g() { if (f(1)) { return f(2) ? f(3) : 0; } }", "[a]() mutable {}", "[a] mutable {}",
         "# 1 \"/usr/b.h\" 1 3 4\nvoid* p;\n# 8 \"a.hpp\" 2"})
     EXPECT_FALSE(access_in(code)) << code;
 }
@@ -44,6 +45,7 @@ TEST(UnseenAccess, GlobalsAndUnknownImportsAreRefused) {
   EXPECT_EQ(word_of("parley::a::operator|(A, A) const::seen", ".bss._ZZ"), "seen");
   for (const char* section : {".data", ".data.rel.local", ".tbss", ".tdata"}) EXPECT_EQ(word_of("a::n", section), "n");
   for (const char* section : {".text", ".rodata", ".data.rel.ro.local"}) EXPECT_EQ(word_of("a::n", section), "");
+  for (const char* name : {"memchr", "strncmp"}) EXPECT_EQ(word_of(name, "*UND*"), name);
   for (const char* name : {"memcpy", "operator new(unsigned long)"}) EXPECT_EQ(word_of(name, "*UND*"), "");
 }
 
