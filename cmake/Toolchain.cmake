@@ -11,7 +11,9 @@ target_compile_definitions(parley_options INTERFACE PARLEY_VERSION="${PROJECT_VE
 target_link_libraries(parley_options INTERFACE Boost::headers nlohmann_json::nlohmann_json fmt::fmt PkgConfig::sodium
                                                pugixml::pugixml PkgConfig::yaml PkgConfig::zlib parley_z3
                                                Threads::Threads ${CMAKE_DL_LIBS})
-target_link_options(parley_options INTERFACE -Wl,--as-needed)
+if(NOT PARLEY_SANITIZE)  # the program brings the sanitizers' runtimes for the library, even if it calls none itself
+  target_link_options(parley_options INTERFACE -Wl,--as-needed)
+endif()
 # Nobody interposes Parley's functions, so code in a shared library can be as fast as in a program.
 target_compile_options(parley_options INTERFACE -fPIC -fno-semantic-interposition -fvisibility-inlines-hidden)
 target_compile_options(parley_options INTERFACE

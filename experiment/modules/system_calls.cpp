@@ -13,6 +13,7 @@
 #include <fcntl.h>
 #include <pthread.h>
 #include <sodium.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <unistd.h>
 
@@ -112,6 +113,10 @@ int open_as_usual(const char* symbol, const char* path, int flags, va_list rest)
 }  // namespace
 
 int read_clock(clockid_t clock, timespec* out) {
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+  // The sanitizer's allocator reads the clock from within dlsym, which must not be entered again.
+  if (!is_in_handler()) return static_cast<int>(syscall(SYS_clock_gettime, clock, out));
+#endif
   if (!is_in_handler()) return as_usual<&read_clock>("clock_gettime", clock, out);
   const std::uint64_t now = lent_nanoseconds(clock);
   *out = {static_cast<time_t>(now / kPerSecond), static_cast<long>(now % kPerSecond)};
