@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "checker/derive/cpp/procession.hpp"
-#include "protocols/core/reflect/access.hpp"
+#include "checker/derive/cpp/spare_tables.hpp"
 
 namespace parley::derive::cpp {
 namespace {
@@ -25,21 +25,6 @@ NotDerivable too_many_at(const Code& code, const SourceLine& line) {
       line, fmt::format("the code counts the different integers in messages, or needs more than {} of them at once; "
                         "use an enumeration",
                         kMostWithFurther));
-}
-
-// Whether it has an array or a list with different integers, and with more places than the listed ones can overfill.
-bool has_spare_places(reflect::ConstRef value, std::size_t listed) {
-  if (value.type->kind == reflect::Kind::kErased) return false;
-  std::size_t places = 0;
-  bool has_any = false;
-  reflect::for_each_part(value, [&](reflect::ConstRef part) {
-    ++places;
-    has_any = has_any || has_spare_places(part, listed);
-  });
-  // A list with a place for each may just have grown.
-  const bool is_long = (value.type->kind == reflect::Kind::kArray && places >= listed) ||
-                       (value.type->kind == reflect::Kind::kSequence && places > listed);
-  return has_any || (is_long && Integers(std::from_range, integers_in(value)).size() > 1);
 }
 
 // A comparison that gets further with more integers.
@@ -132,7 +117,7 @@ class Outcomes final : public Scout, Observer {
   }
 
   const Conduct& conduct() const { return conduct_; }
-  bool has_table() const { return has_table_; }
+  const SpareTables& tables() const { return tables_; }
 
   // Whether the code's own comparison gets a new number that does not come nearer, as that of `size % 9 == 0` does.
   bool counts_beyond(const Outcomes& fewer) const {
@@ -192,7 +177,7 @@ class Outcomes final : public Scout, Observer {
       is_promising_ |= met_by_counts_.insert(left).second;
       return;
     }
-    conduct_.add(operands);
+    if (trial_.empty()) conduct_.add(operands);
     if (address != nullptr) is_promising_ |= sites_[address].add(left, right);
     for (const bool is_left : {false, true}) {
       if (is_on_trial(is_left ? right : left, bytes)) continue;
@@ -206,11 +191,11 @@ class Outcomes final : public Scout, Observer {
   bool is_over() const override { return false; }
   std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) override {
     std::vector<Path> found = paths_of(machines_.front(), state, inputs);
-    if (const auto value = machines_.front().state_of(std::get<1>(state)); value && trial_.empty() && !has_table_)
-      has_table_ = has_spare_places(*value, machines_.front().integers().size());
+    if (const auto value = machines_.front().state_of(std::get<1>(state)); value && trial_.empty())
+      tables_.note(*value, machines_.front().integers().size());
     const std::ptrdiff_t before = emitted_[state];
     for (const Path& path : found) {
-      conduct_.add(path);
+      if (trial_.empty()) conduct_.add(path);
       const State next{std::get<0>(state), path.control, path.own};
       if (path.ending != Path::Ending::kReturns) continue;
       const std::ptrdiff_t emitted = before + std::ranges::count(path.effects, Effect::Kind::kEmit, &Effect::kind);
@@ -241,8 +226,8 @@ class Outcomes final : public Scout, Observer {
 
   const Code& code_;
   Integers trial_;
-  Conduct conduct_;
-  bool has_table_ = false;
+  Conduct conduct_;     // only without a trial
+  SpareTables tables_;  // likewise
   std::map<void*, Site> sites_;
   std::map<Bound, Site> bounds_;
   std::set<std::uint64_t> met_by_counts_;
@@ -288,6 +273,7 @@ class Chooser {
     if (!has_more(gap)) return {};
     ProcessionResult procession = hold_procession(code_, listed_, gap.after(taken(gap)));
     while (listed_.size() <= procession.capacity && has_more(gap)) add_next(gap, code_.places->of_word("State"));
+    may_need_more_ = may_need_more_ || procession.is_cut_short;
     return std::move(procession.conduct);
   }
 
@@ -297,7 +283,9 @@ class Chooser {
     const std::optional<SourceLine> line = conduct.first_beyond(outcomes_->conduct(), *code_.places);
     if (line && outcomes_->is_whole()) throw too_many_at(code_, *line);
     // A table may fill in a way that no procession takes.
-    may_need_more_ = may_need_more_ || line || outcomes_->has_table();
+    if (outcomes_->tables().has_set_of(gap.at(taken(gap) - 1)))
+      throw too_many_at(code_, code_.places->of_word("State"));
+    may_need_more_ = may_need_more_ || line || !outcomes_->tables().empty();
   }
 
   void find_twins(const Gap& gap) {

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <ranges>
+#include <utility>
 
 namespace parley::derive::cpp {
 namespace {
 
 // With two kinds of message, these are about as many as a machine takes. With more kinds, fewer are tried.
 constexpr std::uint64_t kLongestProcession = 96;
+// Fewer are no more than a search with further integers has.
+constexpr std::uint64_t kShortestProcession = 4;
 // A procession begins in the first state that lets its integers in. So many are tried.
 constexpr std::size_t kMostBeginnings = 64;
 // A loop over the tallies may double the paths of each step.
@@ -67,21 +70,25 @@ class Procession final : public Scout, Observer {
   bool march(State state, Who origin, std::size_t form) {
     is_marching_ = true;
     std::size_t taken = 0;
+    std::size_t held = held_in(state);
     for (const std::vector<Item>& messages : turns_) {
       if (form >= messages.size()) break;
       std::vector<Path> paths = paths_of(machines_.front(), state, {{Input::Kind::kMessage, messages[form], origin}});
       for (const Path& path : paths) result.conduct.add(path);
-      if (paths.size() > kMostPathsOfStep) break;
+      if (paths.size() > kMostPathsOfStep) {
+        result.is_cut_short = true;
+        break;
+      }
       std::erase_if(paths, [&](const Path& path) {
         return path.ending != Path::Ending::kReturns || path.control == std::get<1>(state);
       });
-      const std::size_t held = held_in(state);
       if (!paths.empty()) {
         // After an effect, such as a decision, a process may listen no more.
         const Path& next = *std::ranges::min_element(paths, {}, [](const Path& path) { return path.effects.size(); });
         state = {std::get<0>(state), next.control, next.own};
       }
-      if (held_in(state) <= held) result.capacity = std::max(result.capacity, held);
+      const std::size_t before = std::exchange(held, held_in(state));
+      if (held <= before) result.capacity = std::max(result.capacity, before);
       if (paths.empty()) break;
       ++taken;
     }
@@ -127,16 +134,18 @@ std::optional<SourceLine> Conduct::first_beyond(const Conduct& known, Places& pl
 }
 
 ProcessionResult hold_procession(const Code& code, const Integers& listed, const Gap& rest) {
-  for (std::uint64_t length = std::min(kLongestProcession - 1, rest.span()) + 1; length >= 4; length -= length / 4) {
+  for (std::uint64_t length = std::min(kLongestProcession - 1, rest.span()) + 1; length >= kShortestProcession;
+       length -= length / 4) {
     std::optional<Procession> procession;
     try {
       procession.emplace(code, listed, rest, length).run();
     } catch (const NotDerivable&) {  // before its search, of too many messages; else of too many paths
       if (!procession) continue;
+      procession->result.is_cut_short = true;
     }
     return std::move(procession->result);
   }
-  return {};
+  return {.is_cut_short = rest.span() >= kShortestProcession};
 }
 
 }  // namespace parley::derive::cpp

@@ -23,8 +23,9 @@ class Conduct {
 };
 
 struct ProcessionResult {
-  Conduct conduct;
-  std::size_t capacity = 0;  // the most integers that the process has held when it made no room for the next
+  Conduct conduct = {};
+  std::size_t capacity = 0;   // the most integers that the process has held when it made no room for the next
+  bool is_cut_short = false;  // by too many messages or paths
 };
 
 // With the first integers of `rest`, of which none is listed.

@@ -7,7 +7,7 @@
 namespace parley::derive::cpp {
 namespace {
 
-// Of one pass, which has no deadline and so must be short.
+// Of one pass. It is a test before the proof, and should cost less than that.
 constexpr std::size_t kMostScoutedPaths = 50'000;
 // Each pass may teach the next one names and entries of tallies.
 constexpr int kMostPasses = 8;

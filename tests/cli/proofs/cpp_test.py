@@ -90,6 +90,9 @@ UNSAFE_WAYS = {
     "counts_slots": claims_to_leader(*range(7)),
     "fills_array": claims_to_leader(*range(7)),
     "fills_table": claims_to_leader(*range(10)),
+    "fills_table_on_repeat": claims_to_leader(*sorted(2 * list(range(10)))),
+    "fills_table_later": claims_to_leader(0, *range(10)),
+    "fills_table_downwards": claims_to_leader(*range(10, 0, -1)),
     "evicts": claims_to_leader(*range(10), 0),
     "counts_in_batches": claims_to_leader(*range(10)),
     "counts_in_clamp": claims_to_leader(*range(201)),
@@ -186,7 +189,7 @@ class Cpp(Case):
         self.parley(1, f"test flaw.scenario --source '{source}'", "violated")
 
     def test_no_flaw_is_proved_that_needs_other_integers(self):
-        sample = ["after_own_message", "in_table", "in_text", "fills_table", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
+        sample = ["after_own_message", "in_table", "in_text", "fills_table", "fills_table_on_repeat", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
         for way in small_or_whole(sample, UNSAFE_WAYS | STUCK_WAYS):
             with self.subTest(way):
                 name = "progress" if way in STUCK_WAYS else "safety"
@@ -201,7 +204,7 @@ class Cpp(Case):
                 self.assertNotIn("may be missed", self.said)
 
     def test_the_verdict_says_if_the_choice_of_integers_is_in_doubt(self):
-        for way in small_or_whole(["keeps_largest", "fills_table_on_repeat"], ["keeps_largest", "fills_table_on_repeat", "after_many_steps"]):
+        for way in small_or_whole(["keeps_largest", "keeps_by_round"], ["keeps_largest", "keeps_by_round", "after_many_steps"]):
             with self.subTest(way):
                 self.verify_way(0, way)
                 self.assertIn("a flaw that needs more integers may be missed", self.notes()["safety"])

@@ -46,6 +46,8 @@ enum class Way : std::uint8_t {
   kFillsTable,
   kEvicts,
   kFillsTableOnRepeat,
+  kFillsTableLater,
+  kFillsTableDownwards,
   kCountsInBatches,
   kCountsInClamp,
   kCountsInMonitor,
@@ -59,6 +61,7 @@ enum class Way : std::uint8_t {
   kAllDissent,
   // These never fail.
   kKeepsLargest,
+  kKeepsByRound,
   kKeepsSet,
   kChecksIndex,
   kSearchesList,
@@ -269,6 +272,9 @@ struct Protocol {
       case Way::kFillsTable: return !finds_room(state, value);
       case Way::kEvicts: return is_forgotten(state, value);
       case Way::kFillsTableOnRepeat: return std::exchange(state.kept, value) == value && !finds_room(state, value);
+      case Way::kFillsTableLater: return is_second_phase(state, value) && !finds_room(state, value);
+      case Way::kFillsTableDownwards: return is_smallest(state, value) && !finds_room(state, value);
+      case Way::kKeepsByRound: return keep_in_round(state, value), false;
       case Way::kCountsInBatches: return state.seen.insert(value), (state.seen.size() + 8) / 9 > 1;
       case Way::kCountsInClamp: return state.seen.insert(value), is_clamped(state.seen.size());
       case Way::kSortsList: return place_in(state.found, value), std::ranges::sort(state.found), state.found.empty();
@@ -311,6 +317,20 @@ struct Protocol {
     return std::exchange(state.kept, state.kept.value_or(value)) == value;
   }
 
+  static bool is_second_phase(State& state, Value value) {
+    if (state.is_open) return true;
+    state.seen.insert(value);
+    state.is_open = value == 0;
+    return false;
+  }
+  static bool is_smallest(State& state, Value value) {
+    if (state.kept && value >= *state.kept) return false;
+    state.kept = value;
+    return true;
+  }
+  static void keep_in_round(State& state, Value value) {
+    if (state.steps < 3 && state.kept != value) state.table.at(state.steps++) = state.kept = value;
+  }
   static bool finds_room(State& state, Value value) {
     for (std::optional<Value>& slot : state.table) {
       if (slot && *slot != value) continue;
