@@ -68,9 +68,8 @@ std::string remedy_for_rust() {
 }
 
 std::string remedy_for_compiler() try {
-  std::vector<std::string> words = installation().compiler;
+  std::vector<std::string> words = compiler_command();
   if (words.empty()) return "use a whole installation of Parley";
-  words.front() = variable_or("PARLEY_CXX", words.front());
   const std::vector<std::string> compiler = words;
   for (const char* header : {"boost/unordered/unordered_flat_map.hpp", "fmt/format.h", "nlohmann/json.hpp"})
     words.insert(words.end(), {"-include", header});

@@ -6,6 +6,7 @@
 
 #include "experiment/document.hpp"
 #include "experiment/modules/tool.hpp"
+#include "experiment/modules/toolchain.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -18,12 +19,6 @@ std::vector<std::string> texts_of(const Place& list) {
   for (const Place& element : list.elements()) texts.push_back(element.text());
   return texts;
 }
-
-#ifdef __clang__
-constexpr const char* kUsualCompiler = "clang++";
-#else
-constexpr const char* kUsualCompiler = "g++";
-#endif
 
 Installation read_installation() {
   Dl_info self{};
@@ -41,7 +36,7 @@ Installation read_installation() {
   found.compiler = texts_of(root.require("compiler"));
   // A package names the compiler of the machine that has built it.
   if (std::error_code absent; !found.compiler.empty() && !std::filesystem::exists(found.compiler.front(), absent))
-    found.compiler.front() = kUsualCompiler;
+    found.compiler.front() = kIsBuiltWithGcc ? "g++" : "clang++";
   found.build = texts_of(root.require("build"));
   found.protocols = texts_of(root.require("protocols"));
   found.studies = texts_of(root.require("studies"));

@@ -12,6 +12,7 @@
 
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/tool.hpp"
+#include "experiment/modules/toolchain.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/failure_place.hpp"
@@ -73,7 +74,7 @@ void on_sanitizer_report(const char*) {
 }
 
 [[noreturn]] void restart_with_runtime(char** argv) {
-  const std::string compiler = variable_or("PARLEY_CXX", installation().compiler.front());
+  const std::string compiler = compiler_command().front();
   std::string runtime = tool_output({compiler, "-print-file-name=libasan.so"}, "--sanitize needs GCC");
   runtime.resize(std::min(runtime.size(), runtime.find('\n')));
   if (!runtime.starts_with('/')) throw EnvironmentError("--sanitize needs GCC's libasan.so, which is not installed");

@@ -36,6 +36,13 @@ bool is_supported(const std::vector<std::string>& macros) {
 
 }  // namespace
 
+std::vector<std::string> compiler_command() {
+  std::vector<std::string> command = installation().compiler;
+  const std::string program = variable_or("PARLEY_CXX");
+  if (!program.empty() && !command.empty()) command.front() = program;
+  return command;
+}
+
 Toolchain describe_toolchain(std::vector<std::string> command) {
   command.insert(command.end(), {"-E", "-dM", "-v", "-x", "c++", "/dev/null"});
   const std::string refusal = command.front() + " is not a supported compiler; use GCC 16 or Clang 22 (PARLEY_CXX)";

@@ -8,6 +8,15 @@
 
 namespace parley::cli {
 
+#ifdef __clang__
+inline constexpr bool kIsBuiltWithGcc = false;
+#else
+inline constexpr bool kIsBuiltWithGcc = true;
+#endif
+
+// Installation::compiler, with the program that PARLEY_CXX names, if any.
+std::vector<std::string> compiler_command();
+
 struct Toolchain {
   std::string identity;                  // changes with the programs, their hidden options and the environment
   std::string macros;                    // a digest of the predefined ones; the same on another machine

@@ -43,12 +43,6 @@ std::string include_line(const fs::path& header) {
   return "#include \"" + header.string() + "\"\n";
 }
 
-#ifdef __clang__
-constexpr bool kIsBuiltWithGcc = false;
-#else
-constexpr bool kIsBuiltWithGcc = true;
-#endif
-
 constexpr const char* kInputsSuffix = ".inputs";
 constexpr const char* kChecksHeader = "checker/campaign/probe/checked_iterators.hpp";
 
@@ -64,14 +58,12 @@ class ModuleBuild {
         is_probe_(kind == BuildKind::kProbe),
         is_movable_(kind != BuildKind::kForEditor && is_movable(folder_, dependencies_, options)),
         cache_(is_movable_ ? folder_.root : fs::path()) {
-    const std::string program = variable_or("PARLEY_CXX");
-    if (!program.empty()) compiler_.front() = program;
     toolchain_ = describe_toolchain(common_flags());
     const bool is_quick = kind != BuildKind::kForEditor && !options.optimize && !options.debug && !options.sanitize;
     // A header that the user forces would be precompiled ahead of the checks.
     const auto forces_header = [](const std::string& flag) { return flag.starts_with("-include"); };
     if (std::ranges::any_of(dependencies_.compile_flags, forces_header)) return;
-    if (is_quick && program.empty() && kIsBuiltWithGcc) precompiled_ = precompile();
+    if (is_quick && compiler_ == installation().compiler && kIsBuiltWithGcc) precompiled_ = precompile();
   }
 
   // Headers get entries too, because a protocol may have nothing else.
@@ -346,7 +338,7 @@ class ModuleBuild {
   BuildOptions options_;
   bool is_probe_;
   bool is_movable_;
-  Words compiler_ = installation().compiler;
+  Words compiler_ = compiler_command();
   BuildCache cache_;
   Toolchain toolchain_;
   BuildCache::Object precompiled_;

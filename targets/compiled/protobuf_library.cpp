@@ -79,8 +79,7 @@ class ProtobufBuild {
   }
 
   Path compile(const BuildCache& cache) const {
-    Command compiler = installation().compiler;
-    if (const std::string program = variable_or("PARLEY_CXX"); !program.empty()) compiler.front() = program;
+    const Command compiler = compiler_command();
     Command flags = compiler;
     flags.insert(flags.end(), {"-O1", "-fPIC", "-w", "-I" + folder_.root.string()});
     flags.insert(flags.end(), dependencies_.compile_flags.begin(), dependencies_.compile_flags.end());
