@@ -48,6 +48,12 @@ struct Monitor {
     erased.is_uniform = true;
     return std::move(*this);
   }
+
+  // It then also sees the outputs of all faulty processes that do not lie.
+  Monitor sees_restarted() && {
+    erased.sees_restarted = true;
+    return std::move(*this);
+  }
 };
 
 // `start` gets the config and the correct processes. All that the monitor remembers must be in its State.

@@ -42,6 +42,7 @@ struct Judgement {
 struct AnyMonitor {
   std::vector<Entry> properties;
   bool is_uniform = false;
+  bool sees_restarted = false;
   std::size_t (*declare_state)(Types&) = nullptr;
   Role (*declare_output)(Types&) = nullptr;
   std::function<Judgement(std::string_view config, std::string_view correct)> start;

@@ -212,13 +212,15 @@ struct Mixed {
   static Problem problem_under(const Config& config, const FaultPlan& plan, const ProcessSet& observed) {
     ProcessSet faultless = observed;
     for (const ByzantineFault& fault : plan.byzantine) faultless.erase(fault.process);
+    const ProtocolFacts& facts = facts_of<P>(config.honest);
+    const bool sees_forgetful = facts.sees_restarted && !facts.has_durable;
     for (const CrashFault& crash : plan.crashes)
-      if (!crash.restart_at_tick) faultless.erase(crash.process);
+      if (!crash.restart_at_tick || sees_forgetful) faultless.erase(crash.process);
     plan.churned.for_each([&](ProcessId process) { faultless.erase(process); });
     return initial_monitor<P>(config.honest, faultless);
   }
 
-  // The processes whose outputs count: everybody, clients too, but those that are discounted (plan.hpp). What a process
+  // The processes whose outputs count: everybody, clients too, but those that are unheard (plan.hpp). What a process
   // emits that crashes or omits to send is true where P keeps something across crashes, and others build on it,
   // although nothing is expected of it in the end.
   static ProcessSet correct(const Config& config) { return correct_under(config, config.plan); }
@@ -229,9 +231,7 @@ struct Mixed {
 
   static ProcessSet correct_under(const Config& config, const FaultPlan& plan) {
     ProcessSet correct = ProcessSet::first(process_count(config));
-    const bool forgets = !facts_of<P>(config.honest).has_durable;
-    discounted(plan, forgets).for_each([&](ProcessId id) { correct.erase(id); });
-    if (facts_of<P>(config.honest).is_uniform) only_stopping(plan).for_each([&](ProcessId id) { correct.insert(id); });
+    unheard(plan, facts_of<P>(config.honest)).for_each([&](ProcessId id) { correct.erase(id); });
     return correct;
   }
 

@@ -27,6 +27,7 @@
 #include "faults/strategies/power_loss.hpp"
 #include "faults/strategies/replay.hpp"
 #include "faults/strategies/twins.hpp"
+#include "protocols/core/facts.hpp"
 
 namespace parley::faults {
 
@@ -139,6 +140,13 @@ inline ProcessSet only_stopping(const FaultPlan& plan) {
   for (const CrashFault& crash : plan.crashes)
     if (crash.restart_at_tick) stopping.erase(crash.process);
   return stopping;
+}
+
+// The processes whose outputs the monitor of such a protocol does not get.
+inline ProcessSet unheard(const FaultPlan& plan, const ProtocolFacts& facts) {
+  ProcessSet unheard = discounted(plan, !facts.sees_restarted);
+  if (facts.is_uniform) only_stopping(plan).for_each([&](ProcessId id) { unheard.erase(id); });
+  return unheard;
 }
 
 // The plan of a run that is the same before `tick`, and in which no further process becomes faulty. One that `forgets`

@@ -47,6 +47,7 @@ std::string schema_of(Program& given) {
   add("resilience", std::to_string(given.resilience));
   add("tolerates_byzantine", given.is_crash_only ? "false" : "true");
   add("uniform", given.monitor.is_uniform ? "true" : "false");
+  add("sees_restarted", given.monitor.sees_restarted ? "true" : "false");
   add_type("config", given.config);
   add_type("state", given.view);
   add_type("message", given.message.index);

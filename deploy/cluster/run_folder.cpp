@@ -6,6 +6,7 @@
 
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/kept_files.hpp"
+#include "experiment/modules/module.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "support/json_text.hpp"
 
@@ -74,8 +75,9 @@ tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experi
   merged.trace.dates_crashes = true;
   record_final_kills(kills, experiment, merged.trace);
   std::vector<std::uint32_t>& faulty = merged.trace.faulty;
+  const bool sees_restarted = loaded_module(experiment.protocol).table->facts.sees_restarted;
   experiment.faults.churned.for_each([&](ProcessId id) {  // a node knows nothing of churn
-    if (!find_protocol(experiment).has_durable && std::ranges::count(faulty, id.value) == 0) faulty.push_back(id.value);
+    if (!sees_restarted && std::ranges::count(faulty, id.value) == 0) faulty.push_back(id.value);
   });
   count_forgetful(find_protocol(experiment), merged.trace);
   return merged;

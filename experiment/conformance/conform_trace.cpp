@@ -29,15 +29,17 @@ std::optional<ProcessSet> faulty_in(const world::Trace& trace, const Experiment&
     for (const faults::ByzantineFault& fault : experiment.faults.byzantine) faulty.insert(fault.process);
     return faulty;
   }
-  faulty = faults::discounted(experiment.faults, !entry.has_durable);
-  // A uniform monitor sees those that only stop, but did not in a trace of release 0.3 or earlier.
-  faults::only_stopping(experiment.faults).for_each([&](ProcessId id) {
-    if (loaded_module(entry.name).table->facts.is_uniform && std::ranges::count(trace.faulty, id.value) == 0)
-      faulty.erase(id);
-  });
-  if (trace.engine == "attack" && experiment.attack.crashes > 0) return faulty;
-  for (const world::TraceStep& step : trace.steps)
-    if (!entry.has_durable && step.kind == world::EventKind::kRestart) faulty.insert(ProcessId{step.process});
+  const ProtocolFacts& facts = loaded_module(entry.name).table->facts;
+  ProcessSet forgetful;
+  if (!entry.has_durable && (trace.engine != "attack" || experiment.attack.crashes == 0))
+    for (const world::TraceStep& step : trace.steps)
+      if (step.kind == world::EventKind::kRestart) forgetful.insert(ProcessId{step.process});
+  faulty = faults::unheard(experiment.faults, facts);
+  if (!facts.sees_restarted) forgetful.for_each([&](ProcessId id) { faulty.insert(id); });
+  // In the trace of an earlier release, the monitor may have seen no faulty process.
+  const ProcessSet discounted = faults::discounted(experiment.faults, !entry.has_durable);
+  for (const std::uint32_t id : trace.faulty)
+    if (discounted.contains(ProcessId{id}) || forgetful.contains(ProcessId{id})) faulty.insert(ProcessId{id});
   return faulty;
 }
 

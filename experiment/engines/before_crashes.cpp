@@ -19,7 +19,7 @@ bool makes_faulty(const faults::CrashFault& crash, bool has_durable) {
 }
 
 bool hears_until_restart(const ProtocolFacts& facts) {
-  return facts.is_uniform && !facts.has_durable;
+  return facts.is_uniform && !facts.sees_restarted;
 }
 
 const ProtocolFacts& facts_in(const Experiment& experiment) {
@@ -133,13 +133,28 @@ EndsOfTrust first_restarts(const Experiment& experiment, const world::Trace& tra
   return restarts;
 }
 
+// Those that the plan makes faulty although the protocol assumes that they never are.
+ProcessSet trusted_but_faulty(const Experiment& experiment) {
+  const ProtocolTable& table = *loaded_module(experiment.protocol).table;
+  ProcessSet faulty = faults::discounted(experiment.faults, !table.facts.has_durable);
+  if (table.fallible == nullptr || faulty.empty()) return {};
+  const std::vector<ProcessId> fallible = Erased::fallible(honest_config<Erased>(experiment));
+  if (fallible.empty()) return {};
+  for (const ProcessId id : fallible) faulty.erase(id);
+  ProcessSet servers;
+  faulty.for_each([&](ProcessId id) {
+    if (id.value < experiment.n) servers.insert(id);
+  });
+  return servers;
+}
+
 void name_limits_of_crashes(const Experiment& experiment, std::size_t crashes, bool are_dated, VerbResult& result) {
   name_never_correct(experiment, true, result);
   name_unjudged(crashes, result);
   world::Scope scope;
   scope.limit("churn", experiment.churn.has_value(),
-              find_protocol(experiment).has_durable ? "a process counts as correct only until it first leaves"
-                                                    : "what a process has output counts only until it first leaves");
+              facts_in(experiment).sees_restarted ? "a process counts as correct only until it first leaves"
+                                                  : "what a process has output counts only until it first leaves");
   scope.limit("last_step", !are_dated, "a process that crashes is judged only up to its last step");
   if (!scope.limits.empty()) add_scope(scope, result);
 }
@@ -162,8 +177,12 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
   world::Scope scope;
   scope.limit("crash_strategy", std::ranges::any_of(experiment.faults.byzantine, faults::only_stops),
               "a server with the strategy crash never counts as correct");
-  scope.limit("forgetful", restarts && !find_protocol(experiment).has_durable,
+  scope.limit("forgetful", restarts && !facts_in(experiment).sees_restarted,
               "without durable state, a process is faulty once it restarts, and its outputs are no longer judged");
+  const ProcessSet trusted = trusted_but_faulty(experiment);
+  scope.limit("trusted", !trusted.empty(),
+              fmt::format("the protocol trusts {}, but the plan makes it faulty, so its monitor may miss outputs",
+                          to_text(trusted)));
   if (!scope.limits.empty()) add_scope(scope, result);
 }
 
@@ -225,7 +244,7 @@ void name_limits_of_trust(const Experiment& experiment, VerbResult& result) {
   const ProtocolFacts& facts = facts_in(experiment);
   name_never_correct(experiment, false, result);
   const char* const churned =
-      facts.has_durable ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
+      facts.sees_restarted ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
   if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);
   const auto [crashes, restarts] = ends_of_trust(experiment, facts);
   name_unjudged(std::max(crashes.size(), restarts.size()), result);

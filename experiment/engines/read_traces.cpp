@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "experiment/modules/module.hpp"
 #include "net/tcp/trace_file.hpp"
 #include "support/error.hpp"
 
@@ -144,7 +145,7 @@ void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {
 }
 
 void count_forgetful(const ProtocolEntry& entry, world::Trace& trace) {
-  if (entry.has_durable) return;
+  if (loaded_module(entry.name).table->facts.sees_restarted) return;
   std::vector<std::uint32_t>& faulty = trace.faulty;
   for (const world::TraceStep& step : trace.steps)
     if (step.kind == world::EventKind::kRestart &&

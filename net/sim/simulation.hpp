@@ -335,7 +335,8 @@ class Simulation {
   }
 
   RunResult result(Ending ending) {
-    RunResult result{.ending = ending, .tested = tested_, .broken_before_crash = trusting_.reach(kNoLimit, locals_)};
+    RunResult result{.ending = ending, .broken_before_crash = trusting_.reach(kNoLimit, locals_)};
+    result.tested = tested_ | trusting_.tested(facts_of<P>(stepper_.config()).properties);
     if (ending == Ending::kTime) counters_.ticks = options_.max_ticks;
     result.counters = scale_.in_ticks(counters_);
     result.warm_up = is_warm_ ? warm_up_ : counters_;

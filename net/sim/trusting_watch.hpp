@@ -44,7 +44,8 @@ class TrustingWatch {
       judge.watch.note_sent(self, locals[self.value], effects);
       if (!judge.options.correct.contains(self)) continue;
       for (const Effect<Q>& effect : effects)
-        if (const auto* emit = std::get_if<Emit<Q>>(&effect)) judge.monitor.observe(self, emit->output);
+        if (const auto* emit = std::get_if<Emit<Q>>(&effect))
+          observe_output(judge.monitor, self, emit->output, tested_);
     }
   }
 
@@ -57,6 +58,14 @@ class TrustingWatch {
       judge = is_over ? judges_.erase(judge) : std::next(judge);
     }
     return broken_;
+  }
+
+  // The `always` properties that an output has put to the test in one of these monitors, which judge no others.
+  PropertySet tested(std::span<const PropertyInfo> properties) const {
+    PropertySet always;
+    for (std::size_t index = 0; index < properties.size(); ++index)
+      if (properties[index].kind == PropertyKind::kAlways) always.insert(index);
+    return tested_ & always;
   }
 
  private:
@@ -96,6 +105,7 @@ class TrustingWatch {
   const Options& options_;
   std::list<Judge> judges_;
   PropertySet broken_;
+  PropertySet tested_;
 };
 
 }  // namespace parley::sim

@@ -34,7 +34,8 @@ struct ProtocolFacts {
   bool has_second_face = false;
   bool is_synchronous = false;
   bool tolerates_byzantine = true;
-  bool is_uniform = false;  // the monitor also sees the outputs of servers that stop for good
+  bool is_uniform = false;      // the monitor also sees the outputs of servers that stop for good
+  bool sees_restarted = false;  // and those of all others that do not lie
 
   constexpr PropertySet invariants() const {
     PropertySet all;
@@ -130,7 +131,9 @@ constexpr ProtocolFacts derive() {
   facts.message_kinds = Kinds<typename P::Message>::kNames;
   facts.has_timers = !std::is_same_v<TimerType<P>, NoTimer>;
   facts.has_durable = !std::is_same_v<DurableType<P>, NoDurable>;
-  facts.is_uniform = facts.has_durable;
+  facts.sees_restarted = facts.has_durable;
+  if constexpr (requires { P::Problem::kSeesRestarted; }) facts.sees_restarted |= P::Problem::kSeesRestarted;
+  facts.is_uniform = facts.sees_restarted;
   if constexpr (requires { P::Problem::kUniform; }) facts.is_uniform |= P::Problem::kUniform;
   facts.has_records = !std::is_same_v<RecordType<P>, NoRecord>;
   if constexpr (requires(const typename P::Output& output) { P::Problem::operation_of(output); })

@@ -135,6 +135,7 @@ constexpr bool has_liveness_property() {
 //   witnessed()            the `sometimes` properties satisfied so far: never shrinks
 //   unfulfilled()          the liveness properties that do not hold if nothing more happens
 //   kUniform               optional, true: observe() also gets the outputs of servers that later stop for good
+//   kSeesRestarted         optional, true: it also gets those of all other faulty processes that do not lie
 //   unpromised()           optional: those that this instance does not promise, and nobody judges
 //   tested_by(who, output) optional: those that this output puts to the test, asked just before it is observed;
 //                          by default, all

@@ -34,7 +34,7 @@ MONITOR_HOOKS = {"measures": 0, "operation_of": 1}
 
 _READ_FROM: dict[type, tuple[str, ...]] = {
     Node: (*NODE_HOOKS, "monitor", "resilience", "tolerates_byzantine", "ranges", "validate", "receive", "on_start"),
-    Monitor: (*MONITOR_HOOKS, "uniform", "observe"),
+    Monitor: (*MONITOR_HOOKS, "uniform", "sees_restarted", "observe"),
 }
 _RECEIVE = Node.receive  # before a protocol can patch it
 _UNREAD = ("second_face", "lose_folder", "live_with_quorum", "features", "unpromised", "trusted", "ids")
@@ -375,7 +375,8 @@ class Schema:
             "ranges": {name: list(map(_spelled, values)) for name, values in self._common("ranges").items()},
             "resilience": self._common("resilience"),
             "tolerates_byzantine": self._common("tolerates_byzantine"),
-            "uniform": self.monitor.cls.uniform,
+            "uniform": self.monitor.cls.uniform or self.monitor.cls.sees_restarted,
+            "sees_restarted": self.monitor.cls.sees_restarted,
             "ignores_who": ignores_first_argument(self.monitor.cls.observe),
             "ignores_sender": [at for at, part in enumerate(self.message.parts) if self._ignores_sender(part.tag)],
             "calls": sorted(calls),

@@ -41,6 +41,7 @@ class Monitor(Stateful):
     t: Parameter[int]
 
     uniform: ClassVar[bool] = False  # it also sees the outputs of servers that later stop for good
+    sees_restarted: ClassVar[bool] = False  # and those of all other faulty processes that do not lie
 
 
 class Node(Stateful):

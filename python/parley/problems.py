@@ -172,6 +172,7 @@ class AtomicCommit(Monitor):
     """Each server emits its vote and its decision, and may repeat them."""
 
     uniform = True
+    sees_restarted = True  # a commit needs every vote, and a decision binds across a restart
     votes: set[tuple[Id, bool]]
     decisions: set[tuple[Id, bool]]
 

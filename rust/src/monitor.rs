@@ -12,6 +12,8 @@ pub trait Monitor<Config>: Data {
     const PROBLEM: &'static str = "Monitor";
     /// It also sees the outputs of servers that later stop for good.
     const UNIFORM: bool = false;
+    /// It also sees the outputs of all faulty processes that do not lie.
+    const SEES_RESTARTED: bool = false;
     /// Properties that only one variant of the output tests, each with the index of that variant.
     const TESTED_BY: &'static [(&'static str, usize)] = &[];
 

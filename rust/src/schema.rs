@@ -129,6 +129,7 @@ pub fn schema_of<N: Node>() -> String {
         ("properties", list(N::Monitor::properties().iter().map(|one| entry(one.entry(), N::Monitor::TESTED_BY)))),
         ("invariants", list(N::invariants().iter().map(|one| entry(one.entry(), &[])))),
         ("uniform", N::Monitor::UNIFORM.to_string()),
+        ("sees_restarted", N::Monitor::SEES_RESTARTED.to_string()),
         ("resilience", N::RESILIENCE.to_string()),
         ("tolerates_byzantine", (!N::CRASH_ONLY).to_string()),
     ];

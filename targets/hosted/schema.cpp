@@ -68,12 +68,12 @@ class SchemaReader {
   SchemaReader(Place root, Schema& schema) : root_(std::move(root)), schema_(schema) {}
 
   void read() {
-    root_.only({"interface",   "name",        "code",       "files",         "types",      "config",
-                "defaults",    "state",       "monitor",    "message",       "output",     "timer",
-                "durable",     "properties",  "invariants", "ranges",        "resilience", "tolerates_byzantine",
-                "uniform",     "keeps_nodes", "limits",     "shares_values", "compares",   "packs_signatures",
-                "ignores_who", "words",       "functions",  "calls",         "stake",      "topology",
-                "schedules",   "journal",     "sources",    "ignores_sender"});
+    root_.only({"interface",   "name",        "code",       "files",          "types",         "config",
+                "defaults",    "state",       "monitor",    "message",        "output",        "timer",
+                "durable",     "properties",  "invariants", "ranges",         "resilience",    "tolerates_byzantine",
+                "uniform",     "keeps_nodes", "limits",     "shares_values",  "compares",      "packs_signatures",
+                "ignores_who", "words",       "functions",  "calls",          "stake",         "topology",
+                "schedules",   "journal",     "sources",    "ignores_sender", "sees_restarted"});
     read_options();
     for (const Place& type : root_.require("types").elements()) schema_.types.push_back(read_type(type));
     read_slots();
@@ -348,7 +348,8 @@ class SchemaReader {
     facts.has_timers = root_.has("timer");
     facts.has_durable = facts.has_records = root_.has("durable");
     facts.tolerates_byzantine = root_.require("tolerates_byzantine").flag();
-    facts.is_uniform = root_.require("uniform").flag() || facts.has_durable;
+    facts.sees_restarted = (root_.has("sees_restarted") && root_.require("sees_restarted").flag()) || facts.has_durable;
+    facts.is_uniform = root_.require("uniform").flag() || facts.sees_restarted;
   }
 
   Place root_;

@@ -24,6 +24,7 @@ using AtomicCommitOutput = std::variant<VoteCast, TransactionDecided>;
 
 struct AtomicCommit {
   static constexpr bool kUniform = true;
+  static constexpr bool kSeesRestarted = true;  // a commit needs every vote, and a decision binds across a restart
   static constexpr std::size_t kAgreement = 0;
   static constexpr std::size_t kStability = 1;
   static constexpr std::size_t kCommitValidity = 2;

@@ -20,6 +20,7 @@ class Act:
 
 class Alike(Monitor):
     uniform = {uniform}
+    sees_restarted = {sees_restarted}
     values: set[int]
 
     def observe(self, who: Id, value: int) -> None:
@@ -73,10 +74,64 @@ class Lock(Node):
     def on_timer(self) -> None:
         {timer}
 """
+# Each process votes at its start. It commits on `enough` votes for yes, which are too few if p0 votes no.
+COMMIT = """\
+from parley import *
+from parley.problems import AtomicCommit, Decided, Voted
+
+@message
+class Yes:
+    pass
+
+class Commit(Node):
+    monitor = AtomicCommit
+    refuses: Parameter[bool] = False
+    yes: set[Id]
+
+    def on_start(self) -> None:
+        votes_yes = self.id > 0 or not self.refuses
+        self.emit(Voted(votes_yes))
+        if votes_yes:
+            self.send_all(Yes())
+
+    def on_yes(self, sender: Id, _: Yes) -> None:
+        self.yes.add(sender)
+        if len(self.yes) == self.n - self.refuses:
+            self.set_timer(50)
+
+    def on_timer(self) -> None:
+        self.emit(Decided(True))
+"""
+
+# p0 stands for a contract.
+TRUSTING = """\
+from parley import *
+from parley.problems import Agreement
+
+@message
+class Ping:
+    pass
+
+class Party(Node):
+    monitor = Agreement[int]
+
+    def on_start(self) -> None:
+        self.emit(1)
+
+    def on_ping(self, sender: Id, ping: Ping) -> None:
+        pass
+
+class Contract(Party, ids=[0], trusted=True):
+    pass
+
+class Other(Party, ids=[1, 2, 3]):
+    pass
+"""
+
 LAST_TICK = 12
 
 
-def is_violated(acts, crashes, is_uniform):
+def is_violated(acts, crashes, is_uniform, sees_restarted):
     """Whether, at some tick, the processes that still count have output two values."""
 
     def is_up(who, tick):  # a crash comes after the starts
@@ -86,6 +141,7 @@ def is_violated(acts, crashes, is_uniform):
     end_of_trust = "restart_at_tick" if is_uniform else "at_tick"
     for now in range(LAST_TICK + 1):
         ignored = {one["process"] for one in crashes if max(one.get(end_of_trust, LAST_TICK + 1), 1) <= now}
+        ignored = set() if sees_restarted else ignored
         if len({value for who, tick, value in acts if tick <= now and is_up(who, tick) and who not in ignored}) > 1:
             return True
     return False
@@ -107,9 +163,9 @@ class Crashes(Case):
         if status == 1:
             self.parley(1, f"replay out/{trace}.trace.jsonl --source {name}.py --out replayed")
 
-    def scripted(self, status, acts, crashes, is_uniform=False, **options):
+    def scripted(self, status, acts, crashes, is_uniform=False, sees_restarted=False, **options):
         now = "0" if "deploy" in options else "self.now()"  # a real node's clock does not begin at 0
-        self.write("scripted.py", SCRIPTED.format(uniform=is_uniform, now=now))
+        self.write("scripted.py", SCRIPTED.format(uniform=is_uniform, sees_restarted=sees_restarted, now=now))
         self.check(status, "scripted", crashes, parameters={"acts": [part for act in acts for part in act]}, **options)
 
     def lock(self, status, crash_tick, holder=0, start="pass", ping="pass", timer="pass", **experiment):
@@ -119,15 +175,15 @@ class Crashes(Case):
 
     def test_verdicts_follow_a_formula(self):
         seen = collections.Counter()
-        for seed in range(small_or_whole(16, 300)):
+        for seed in range(small_or_whole(21, 300)):
             rng = random.Random(seed)
-            crashes, is_uniform = draw_crashes(rng), seed % 2 == 1
+            crashes, monitor = draw_crashes(rng), [(False, False), (True, False), (False, True)][seed % 3]
             acts = [(crashes[0]["process"], max(0, crashes[0]["at_tick"] - rng.randint(0, 2)), 1), (3, rng.randint(0, 7), 2)]
-            expected = is_violated(acts, crashes, is_uniform)
-            seen[is_uniform, expected] += 1
-            with self.subTest(acts=acts, crashes=crashes, is_uniform=is_uniform):
-                self.scripted(int(expected), acts, crashes, is_uniform, max_ticks=LAST_TICK)
-        self.assertEqual(len(seen), 4, seen)
+            expected = is_violated(acts, crashes, *monitor)
+            seen[monitor, expected] += 1
+            with self.subTest(acts=acts, crashes=crashes, monitor=monitor):
+                self.scripted(int(expected), acts, crashes, *monitor, max_ticks=LAST_TICK)
+        self.assertEqual(len(seen), 6, seen)
 
     def test_the_starts_come_before_any_crash(self):
         for tick, experiment in [(0, {}), (1, {}), (0, {"processing": {"send": 0.25}})]:
@@ -138,6 +194,26 @@ class Crashes(Case):
         real = {"verb": "up --time-limit 3", "trace": "before-crash", "deploy": {"tick_ms": 10}}
         self.scripted(1, [(0, 2, 1), (1, 110, 2)], crashes, True, **real)
         self.scripted(0, [(0, 2, 1), (1, 240, 2)], crashes, True, **real)
+
+    def test_a_commit_may_rest_on_the_vote_of_a_process_that_has_restarted(self):
+        self.write("commit.py", COMMIT)
+        restart = [{"process": 0, "at_tick": 20, "restart_at_tick": 30}]
+        real = {"verb": "up --time-limit 2", "trace": "up", "deploy": {"tick_ms": 10}}
+        churn = {"churn": {"processes": [0], "lifetime": 20}, "until": "time"}
+        for crashes, options in [(restart, {}), ([], churn), (restart, real)]:
+            for refuses in (False, True):
+                with self.subTest(options=options, refuses=refuses):
+                    self.check(int(refuses), "commit", crashes, parameters={"refuses": refuses}, **options)
+
+    def test_a_process_that_crashes_later_tests_a_safety_property(self):
+        self.write("lock.py", LOCK.replace("self.emit(self.id == {holder})", "").format(start="self.id == 0 and self.emit(True)", ping="pass", timer="pass"))
+        self.check(0, "lock", [{"process": 0, "at_tick": 5}], properties=["exclusion"])
+
+    def test_the_verdict_says_if_the_plan_crashes_a_trusted_process(self):
+        self.write("trusting.py", TRUSTING)
+        for process in (0, 1):
+            self.check(0, "trusting", [{"process": process, "at_tick": 5}])
+            self.assertEqual("the protocol trusts" in self.said, process == 0, self.said)
 
     def test_one_process_does_not_use_up_the_judged_crashes(self):
         crashes = [{"process": 0, "at_tick": tick, "restart_at_tick": tick + 1} for tick in range(2, 22, 2)]

@@ -8,6 +8,7 @@ type Monitor[Config any] struct {
 	state, output reflect.Type
 	properties    []object
 	isUniform     bool
+	seesRestarted bool
 	call          func(Config, request)
 }
 
@@ -40,6 +41,12 @@ func Watch[Config, State, Output any](
 // Uniform also shows the monitor the outputs of servers that later stop for good.
 func (m Monitor[Config]) Uniform() Monitor[Config] {
 	m.isUniform = true
+	return m
+}
+
+// SeesRestarted also shows the monitor the outputs of all faulty processes that do not lie.
+func (m Monitor[Config]) SeesRestarted() Monitor[Config] {
+	m.seesRestarted = true
 	return m
 }
 

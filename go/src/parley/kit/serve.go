@@ -108,7 +108,7 @@ func (p *Protocol[Config, View]) schema(limits string) object {
 		"timer":      declare("struct", codecOf(typeOf[string]())).named("Timer", []string{"name"}).index,
 		"monitor":    declare("struct", codecOf(p.Monitor.state)).named(p.Monitor.problem, []string{"state"}).index,
 		"properties": p.Monitor.properties, "invariants": invariants, "uniform": p.Monitor.isUniform,
-		"resilience": p.Resilience, "tolerates_byzantine": !p.CrashOnly,
+		"resilience": p.Resilience, "tolerates_byzantine": !p.CrashOnly, "sees_restarted": p.Monitor.seesRestarted,
 	}
 	p.declareStorage(schema)
 	declareFunctions(schema)
