@@ -346,7 +346,7 @@ class Chooser {
 
 Coverage with_further_integers(const Code& code, Integers listed, const OpenGaps& gaps) {
   Chooser chooser(code, std::move(listed));
-  if (gaps.negative) chooser.add_one(*gaps.negative);
+  for (const Gap& gap : gaps.unlisted) chooser.add_one(gap);
   for (const Gap& gap : gaps.compared) chooser.add_one(gap);
   std::map<Gap, Conduct> conducts;
   for (const Gap& gap : gaps.compared) conducts[gap] = chooser.add_until_one_is_dropped(gap);

@@ -14,8 +14,8 @@ namespace parley::derive::cpp {
 struct OpenGaps {
   std::vector<Gap> compared;  // with each other. The first integer of each is listed
   std::vector<Gap> indexes;   // an array may tell their integers apart with no comparison, so step 2 applies
-  // No integer of it is listed, and the small ones may not stand for it: as an index, it lies above all bounds.
-  std::optional<Gap> negative;
+  // No integer of these is listed. A table or a clamp may set them apart from all that are, with no comparison.
+  std::vector<Gap> unlisted;
 };
 
 // Throws NotDerivable.

@@ -18,6 +18,8 @@ constexpr const char* kComputedAdvice =
 
 // A gap of fewer integers below a bound of the code may index a table or a mask, which no comparison shows.
 constexpr std::uint64_t kLongestTable = 1024;
+// So many integers in a row have every index of a small table that a remainder or a mask selects from.
+constexpr std::uint64_t kResidues = 16;
 // For all integers of such a gap together. These take about a second.
 constexpr std::size_t kMostPathsForTable = 150'000;
 
@@ -276,11 +278,17 @@ class Lister {
            lessons_.met.contains(gap.high + 1);
   }
 
+  // Only such an integer can take the place of a small one in all messages.
+  bool fits_every_field(const Gap& gap) const {
+    return gap.low >= 0 &&
+           std::ranges::none_of(ranges_, [&](const Gap& range) { return range.low == 0 && range.high < gap.low; });
+  }
+
   OpenGaps open_ones(const std::vector<Gap>& gaps, const Integers& all) const {
     OpenGaps open;
     for (const Gap& gap : gaps) {
       const bool has_member = all.contains(gap.at(0));
-      if (gap.high == -1 && !has_member && lessons_.tested.contains(gap)) open.negative = gap;
+      if (!has_member && (gap.high == -1 || fits_every_field(gap))) open.unlisted.push_back(gap);
       if (has_member && lessons_.compared.contains(gap)) {
         open.compared.push_back(gap);
       } else if (may_be_index(gap)) {
@@ -301,9 +309,12 @@ class Lister {
     const std::size_t listed = lessons_.listed.size();
     const Extent extent = search_once(rest, others);
     const bool is_of_byte = gap.low >= 0 && gap.high <= UINT8_MAX && ranges_.contains({0, gap.high});  // needs no bound
-    if ((!may_be_index(gap) && !is_of_byte) || rest.span() < 3 || lessons_.listed.size() > listed)
-      return extent.is_whole;
-    if (extent.paths * rest.span() <= kMostPathsForTable) return search(rest, members_of(rest), others).is_whole;
+    if (rest.span() < 3 || lessons_.listed.size() > listed) return extent.is_whole;
+    const auto is_affordable = [&](std::uint64_t span) { return extent.paths * span <= kMostPathsForTable; };
+    if ((may_be_index(gap) || is_of_byte) && is_affordable(rest.span()))
+      return search(rest, members_of(rest), others).is_whole;
+    if (rest.span() >= kResidues && fits_every_field(rest) && is_affordable(kResidues))
+      search(rest, members_of({rest.low, rest.at(kResidues - 1)}), others);
     if (!may_be_index(gap)) return extent.is_whole;
     // A constant that the code only tests for, such as the sender's value, is no bound: both sides get the same tests.
     const std::vector<Gap> gaps = gaps_between(lessons_.listed, ranges_);
