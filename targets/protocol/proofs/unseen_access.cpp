@@ -1,11 +1,11 @@
 #include "targets/protocol/proofs/unseen_access.hpp"
 
-#include <charconv>
 #include <map>
 #include <set>
 #include <sstream>
 
 #include "targets/compiled/cpp_tokens.hpp"
+#include "targets/protocol/proofs/operand_order.hpp"
 
 namespace parley::cli {
 namespace {
@@ -35,40 +35,6 @@ constexpr std::string_view kHarmlessFunctions =
 constexpr std::string_view kOwnVariables[] = {"parley::derive::cpp::runtime", "parley::RunLabel::current()::label",
                                               "std::__ioinit", "DW.ref."};
 
-bool is_among(std::string_view word, std::string_view words) {
-  return words.find(fmt::format(" {} ", word)) != std::string_view::npos;
-}
-
-struct PlacedToken {
-  std::string_view text;
-  std::string_view file;
-  std::size_t line = 0;
-};
-
-// Those of the user's files, without what system headers and their macros put there.
-std::vector<PlacedToken> users_tokens(std::string_view text) {
-  std::vector<PlacedToken> found;
-  PlacedToken place;
-  bool is_system = false;
-  bool has_begun = false;
-  std::size_t line_begin = 0;
-  CppTokens tokens(text);
-  for (std::string_view token; !(token = tokens.next()).empty() && token != "parley_users_code_ends";) {
-    const auto at = static_cast<std::size_t>(token.data() - text.data());
-    for (std::size_t end = 0; (end = text.find('\n', line_begin)) < at; line_begin = end + 1) {
-      const std::string_view line = text.substr(line_begin, end - line_begin);
-      ++place.line;
-      if (!line.starts_with("# ") || line.find('"') == line.rfind('"')) continue;
-      std::from_chars(line.data() + 2, line.data() + line.size(), place.line);
-      place.file = line.substr(line.find('"') + 1, line.rfind('"') - line.find('"') - 1);
-      is_system = line.find('3', line.rfind('"')) != std::string_view::npos;
-    }
-    if (has_begun && !is_system) found.push_back({token, place.file, place.line});
-    has_begun = has_begun || token == "parley_users_code_begins";
-  }
-  return found;
-}
-
 class CodeScan {
  public:
   explicit CodeScan(std::string_view preprocessed) : tokens_(users_tokens(preprocessed)) {
@@ -82,7 +48,12 @@ class CodeScan {
       if (advice.empty()) advice = advice_on_definition(at);
       if (!advice.empty()) return UnseenAccess{advice, {std::string(tokens_[at].file), tokens_[at].line}};
     }
-    return std::nullopt;
+    const std::optional<PlacedToken> write = write_in_unordered_operand(tokens_);
+    if (!write) return std::nullopt;
+    return UnseenAccess{fmt::format("`{}` may change what another operand reads, and C++ leaves their order open; give "
+                                    "it a statement of its own",
+                                    write->text),
+                        {std::string(write->file), write->line}};
   }
 
  private:

@@ -64,6 +64,7 @@ UNSEEN = [
     ("", "(config.t > 1 ? config.n : 0) > 1", "give both sides of ?:"),
     ("", "std::format(\"{}\", value) == \"77\"", "`std::format` is not followed"),
     ("", "static_cast<long double>(value) == 77", "`long double` are not seen"),
+    ("inline Count add(ProcessSet& set, ProcessId id) { set.insert(id); return set.size(); }", "ProcessSet set; add(set, from) == set.size()", "`add` may change"),
     ("inline std::uint32_t cached = 0;", "cached > 1", "`cached` is a global"),
 ]
 
@@ -85,6 +86,9 @@ UNSAFE_WAYS = {
     "after_four_values": claims_to_leader(0, 1, 2, 123456789),
     "in_table": claims_to_leader(5),
     "in_mask": claims_to_leader(10),
+    "in_classes": claims_to_leader(2),
+    "in_clamp": claims_to_leader(2),
+    "by_remainder": claims_to_leader(4),
     "in_monitor": claims_to_each([0, 77]),
     "counts_in_monitor": claims_to_each(range(4)),
     "counts_slots": claims_to_leader(*range(7)),
@@ -189,7 +193,7 @@ class Cpp(Case):
         self.parley(1, f"test flaw.scenario --source '{source}'", "violated")
 
     def test_no_flaw_is_proved_that_needs_other_integers(self):
-        sample = ["after_own_message", "in_table", "in_text", "fills_table", "fills_table_on_repeat", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
+        sample = ["after_own_message", "in_table", "in_classes", "in_clamp", "by_remainder", "in_text", "fills_table", "fills_table_on_repeat", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
         for way in small_or_whole(sample, UNSAFE_WAYS | STUCK_WAYS):
             with self.subTest(way):
                 name = "progress" if way in STUCK_WAYS else "safety"

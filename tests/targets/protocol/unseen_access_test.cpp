@@ -36,6 +36,41 @@ TEST(UnseenAccess, OrdinaryCodePasses) {
     EXPECT_FALSE(access_in(code)) << code;
 }
 
+// A handler with these statements.
+std::optional<UnseenAccess> access_in_handler(const std::string& statements) {
+  return access_in(R"(struct Config { SymbolicCount n, t; };
+struct State { SymbolicSet votes; bool bit; SymbolicCount both() const { return votes.size(); }
+               SymbolicCount take(SymbolicId id) { votes.insert(id); return votes.size(); } };
+SymbolicCount quorum(const Config& config) { return config.n - config.t; }
+SymbolicCount add(State& state, SymbolicId id) { return state.take(id); }
+SymbolicCount flip(State& state) { state.bit = !state.bit; return 1; }
+SymbolicCount sum(State& state) { SymbolicCount all = 0; for (int i = 0; i < 2; ++i) all += state.both(); return all; }
+void handle(const Config& config, State& state, SymbolicId from, const Vote& vote) {
+  const auto peek = [&](bool) { return state.votes.size(); };
+  const auto note = [&]() -> SymbolicCount { state.votes.erase(from); return 0; };
+)" + statements + "}");
+}
+
+TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
+  for (const char* code : {"return state.votes.size() + add(state, from);", "if (add(state, from) == state.both()) {}",
+                           "f(2 * (state.take(from) - 1) < peek(true));", "x = peek(state.bit) + flip(state);",
+                           "auto& votes = state.votes; x = note() >= votes.size();",
+                           "x = (state.votes.insert(from) ? 1 : 0) + state.votes.size();",
+                           "x = std::exchange(state.votes, {}).size() != std::max(state.both(), config.t);"}) {
+    const std::optional<UnseenAccess> found = access_in_handler(code);
+    ASSERT_TRUE(found) << code;
+    EXPECT_EQ(found->place.line, 17U) << code;
+  }
+  for (const char* code :
+       {"if (add(state, from) >= quorum(config)) {}", "x = add(state, from) > 2 * config.t + 1;",
+        "const SymbolicCount before = state.both(); x = add(state, from) > before;", "x = sum(state) + sum(state);",
+        "if (state.votes.insert(from) && state.votes.size() > config.t) {}", "x = peek(true) + peek(false);",
+        "if (state.votes.insert(from)) *x = state.both() + 1;", "x += add(state, from); x += state.both();",
+        "x = state.log.emplace(from, vote.value).first->second != vote.value;",
+        "x = static_cast<SymbolicCount>(add(state, from));"})
+    EXPECT_FALSE(access_in_handler(code)) << code;
+}
+
 TEST(UnseenAccess, GlobalsAndUnknownImportsAreRefused) {
   const auto word_of = [](const std::string& name, const std::string& section) {
     return unseen_access_in_symbols(name + "  |0|  b  |OBJECT|8|  |" + section + "\n").value_or(UnseenAccess{}).word;

@@ -31,6 +31,9 @@ enum class Way : std::uint8_t {
   kRealNumber,
   kInTable,
   kInMask,
+  kInClasses,
+  kInClamp,
+  kByRemainder,
   kOverflows,
   kTurnsNegative,
   kAsIndex,
@@ -141,6 +144,10 @@ struct Monitor {
     return is_large && silent.empty() && !has_result ? PropertySet::of(1) : PropertySet{};
   }
 };
+
+// A std::array may test its index, which a proof would see.
+inline constexpr bool kOneInTheMiddle[]{false, false, true, true, false};
+inline constexpr bool kOnlyFifth[]{false, false, false, false, true, false, false, false};
 
 inline bool reaches(std::size_t size, std::size_t bound) {
   return size >= bound;
@@ -269,6 +276,9 @@ struct Protocol {
       case Way::kCountsInSwitch: return is_ninth(state.seen.size());
       case Way::kCountsSlots: return fills_slot(state, index) && ++state.steps == 7;
       case Way::kFillsArray: return append(state, value);
+      case Way::kInClasses: return index < 5 && kOneInTheMiddle[index];
+      case Way::kInClamp: return kOneInTheMiddle[index < 2 ? index : 2];
+      case Way::kByRemainder: return kOnlyFifth[index % 8];
       case Way::kFillsTable: return !finds_room(state, value);
       case Way::kEvicts: return is_forgotten(state, value);
       case Way::kFillsTableOnRepeat: return std::exchange(state.kept, value) == value && !finds_room(state, value);
@@ -278,7 +288,7 @@ struct Protocol {
       case Way::kCountsInBatches: return state.seen.insert(value), (state.seen.size() + 8) / 9 > 1;
       case Way::kCountsInClamp: return state.seen.insert(value), is_clamped(state.seen.size());
       case Way::kSortsList: return place_in(state.found, value), std::ranges::sort(state.found), state.found.empty();
-      case Way::kSearchesList: return place_in(state.found, value) >= state.found.size();
+      case Way::kSearchesList: return is_past_end(state.found, place_in(state.found, value));
       case Way::kKeepsLargest: return state.kept < value;
       case Way::kKeepsSet: return !state.seen.contains(value);
       case Way::kChecksIndex: return index < 2 && state.slots.at(index);
@@ -317,6 +327,7 @@ struct Protocol {
     return std::exchange(state.kept, state.kept.value_or(value)) == value;
   }
 
+  static bool is_past_end(const std::vector<Value>& list, std::size_t place) { return place >= list.size(); }
   static bool is_second_phase(State& state, Value value) {
     if (state.is_open) return true;
     state.seen.insert(value);

@@ -1,0 +1,163 @@
+#include "targets/protocol/proofs/code_outline.hpp"
+
+#include <cstdint>
+#include <memory>
+#include <utility>
+
+#include "targets/compiled/cpp_tokens.hpp"
+
+namespace parley::cli {
+namespace {
+
+constexpr std::string_view kLongOperators = " == != <= >= <=> && || ++ -- -> << += -= *= /= %= &= |= ^= <<= ";
+constexpr std::string_view kAssignments = " = += -= *= /= %= &= |= ^= <<= ";
+constexpr std::string_view kLibraryWriters =
+    " insert insert_range insert_or_assign emplace emplace_back emplace_front try_emplace erase erase_if extract merge "
+    "clear reset set flip assign resize append_range push push_back push_front pop pop_back pop_front exchange swap "
+    "fill sort stable_sort reverse rotate remove remove_if unique ";
+constexpr std::string_view kStatementWords =
+    " if else for while do switch case return constexpr noexcept const mutable and or not ";
+constexpr std::string_view kFixedWords =
+    " true false nullptr auto bool char short int long signed unsigned float double void static_cast size_t uint8_t "
+    "uint16_t uint32_t uint64_t int8_t int16_t int32_t int64_t Ticks SymbolicCount SymbolicId SymbolicSet context ";
+
+bool is_name(std::string_view word) {
+  return is_cpp_identifier(word) && !is_among(word, kStatementWords);
+}
+
+}  // namespace
+
+CodeOutline::CodeOutline(std::span<const PlacedToken> tokens) {
+  for (const PlacedToken& token : tokens) {
+    const std::string_view last = word(tokens_.size() - 1);
+    const bool adjoins = !last.empty() && std::to_address(last.end()) == token.text.data();
+    const std::string_view joined = adjoins ? std::string_view(last.begin(), token.text.end()) : "";
+    if (adjoins && is_among(joined, kLongOperators)) {
+      tokens_.back().text = joined;
+    } else {
+      tokens_.push_back(token);
+    }
+  }
+  match_brackets();
+  std::size_t end_of_block = 0;  // the outermost one that is no namespace
+  for (std::size_t at = 0; at < tokens_.size(); ++at) {
+    if (is_among(word(at - 1), " struct class enum using typename ")) constants_.insert(word(at));
+    if (word(at) == "{" && at > end_of_block && !opens_namespace(at)) end_of_block = partner(at);
+    if (word(at) == "(") note_function(at, at > end_of_block && word(at - 2) != "::");
+    if (symbolic_types_.contains(word(at))) note_symbolic_names(at);
+  }
+  for (std::size_t known = SIZE_MAX; std::exchange(known, writers_.size()) != writers_.size();)
+    for (const Function& function : functions_)
+      if (!writers_.contains(word(function.name)) && may_write(function)) writers_.insert(word(function.name));
+}
+
+void CodeOutline::match_brackets() {
+  std::vector<std::size_t> open;
+  for (std::size_t at = 0; at < tokens_.size(); ++at) {
+    partners_.push_back(at);
+    if (is_among(word(at), " ( [ { ")) open.push_back(at);
+    if (!is_among(word(at), " ) ] } ") || open.empty()) continue;
+    std::swap(partners_[at], partners_[open.back()]);
+    open.pop_back();
+  }
+}
+
+bool CodeOutline::opens_namespace(std::size_t brace) const {
+  std::size_t at = brace - 1;
+  while (word(at) != "namespace" && (is_name(word(at)) || word(at) == "::")) --at;
+  return word(at) == "namespace";
+}
+
+// All that follow in the declaration, to be sure.
+void CodeOutline::note_symbolic_names(std::size_t type) {
+  if (word(type - 1) == "=" && word(type - 3) == "using") symbolic_types_.insert(word(type - 2));
+  for (std::size_t at = type; at < tokens_.size() && !is_among(word(at), " ; ( ) { "); ++at)
+    if (is_name(word(at)) && (at == type || is_among(word(at + 1), " = ; , ( ) { : "))) symbolic_.insert(word(at));
+}
+
+void CodeOutline::note_function(std::size_t parameters, bool is_free) {
+  const bool is_lambda = word(parameters - 1) == "]" && word(partner(parameters - 1) - 1) == "=";
+  Function function{is_lambda ? partner(parameters - 1) - 2 : parameters - 1, parameters, partner(parameters) + 1};
+  if (!is_name(word(function.name))) return;
+  function.is_const = word(function.body) == "const";
+  while (is_among(word(function.body), " const noexcept mutable & ")) ++function.body;
+  if (word(function.body) == "->")
+    while (function.body < tokens_.size() && !is_among(word(function.body), " { ; ) ")) ++function.body;
+  if (word(function.body) != "{") return;
+  function.sees_only_parameters = is_free;
+  for (std::size_t at = function.name; !is_lambda && at < tokens_.size() && !is_among(word(at), " ; { } "); --at)
+    function.sees_only_parameters |= is_among(word(at), " static friend ");
+  if (function.sees_only_parameters) constants_.insert(word(function.name));
+  functions_.push_back(function);
+}
+
+bool CodeOutline::has_open_parameter(const Function& function) const {
+  bool is_const = false;
+  for (std::size_t at = function.parameters; at < partner(function.parameters); ++at) {
+    is_const = word(at) == "const" || (is_const && word(at) != ",");
+    if (!is_const && is_among(word(at), " & && * span auto ")) return true;
+  }
+  return false;
+}
+
+bool CodeOutline::may_write(const Function& function) const {
+  if ((function.sees_only_parameters || function.is_const) && !has_open_parameter(function)) return false;
+  for (std::size_t at = function.body; at < partner(function.body); ++at)
+    if (writes(at)) return true;
+  return false;
+}
+
+// As opposed to a use. The last token of its type comes before it.
+bool CodeOutline::is_declared_at(std::size_t at) const {
+  const std::size_t type = is_among(word(at - 1), " & * ") ? at - 2 : at - 1;
+  const bool follows_template = word(type) == ">" && (type < at - 1 || is_among(word(at + 1), " = { "));
+  return (is_name(word(type)) || follows_template) && is_among(word(at + 1), " = { ; , ) : ");
+}
+
+CodeOutline::Declaration CodeOutline::declaration_of(std::size_t use) const {
+  std::size_t at = use;
+  while (at < tokens_.size() && (word(at) != word(use) || !is_declared_at(at))) --at;
+  if (at >= tokens_.size()) return {};
+  const bool is_value = !is_among(word(at - 1), " & * ");
+  Declaration found;
+  for (std::size_t before = at - 1; before < at && !is_among(word(before), " ( , ; { } "); --before)
+    found.is_fixed |= is_among(word(before), " constexpr Config ") || (is_value && word(before) == "const");
+  for (const Function& function : functions_) {
+    if (!is_value || at < function.parameters || partner(function.body) < use) continue;
+    found.is_local_value = true;
+    found.is_parameter |= at < function.body;
+  }
+  return found;
+}
+
+bool CodeOutline::is_bare(std::size_t at) const {
+  return is_name(word(at)) && !is_among(word(at - 1), " . -> :: ") && !is_among(word(at + 1), " . -> :: [ ( ");
+}
+
+bool CodeOutline::writes(std::size_t at) const {
+  const std::string_view name = word(at);
+  if (word(at + 1) == "(" && (writers_.contains(name) || is_among(name, kLibraryWriters))) return true;
+  const bool counts = name == "++" || name == "--";
+  if (!counts && !is_among(name, kAssignments)) return false;
+  const std::size_t target = counts && is_name(word(at + 1)) ? at + 1 : at - 1;
+  const bool is_designator = word(target - 1) == "." && is_among(word(target - 2), " { , ");
+  const bool is_binding = word(target) == "]" && is_among(word(partner(target) - 1), " auto & ");
+  if (name == "=" && (is_declared_at(target) || is_designator || is_binding || word(target) == "[")) return false;
+  return !is_bare(target) || word(target - 1) == "*" || !declaration_of(target).is_local_value;
+}
+
+bool CodeOutline::reads(std::size_t at) const {
+  const std::string_view name = word(at);
+  if (!is_name(name) || is_among(word(at - 1), " . -> :: ") || word(at + 1) == "::") return false;
+  if (is_among(name, kFixedWords) || constants_.contains(name)) return false;
+  if (is_among(word(at + 1), " . -> ") && word(at + 2) == "config") return false;
+  const Declaration declaration = declaration_of(at);
+  if (word(at + 1) == "(" || word(at + 1) == "->") return true;  // a constant lambda or iterator sees more than itself
+  return !declaration.is_fixed && !(declaration.is_parameter && is_bare(at));
+}
+
+bool CodeOutline::may_be_symbolic(std::size_t at) const {
+  return symbolic_.contains(word(at)) && !is_among(word(at + 1), " . -> ");
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,108 @@
+#include "targets/protocol/proofs/operand_order.hpp"
+
+#include <utility>
+
+#include "targets/compiled/cpp_tokens.hpp"
+#include "targets/protocol/proofs/code_outline.hpp"
+
+namespace parley::cli {
+namespace {
+
+constexpr std::string_view kUnorderedOperators = " + - * / % == != < > <= >= <=> ";
+// After these, the order is fixed, or is the same in both builds.
+constexpr std::string_view kEndsOfOperands =
+    " ; , ? : && || and or << & | ^ = += -= *= /= %= &= |= ^= <<= return else do ";
+
+struct Access {
+  std::optional<std::size_t> write;
+  bool reads = false;
+  bool is_symbolic = false;
+
+  void add(const Access& other) {
+    if (!write) write = other.write;
+    reads = reads || other.reads;
+    is_symbolic = is_symbolic || other.is_symbolic;
+  }
+};
+
+// What lies in one pair of brackets, as far as it has been read.
+struct BracketLevel {
+  Access whole;
+  Access left;     // the operands before the last operator
+  Access operand;  // the present one
+
+  void add(const Access& access) {
+    whole.add(access);
+    operand.add(access);
+  }
+  std::optional<std::size_t> conflict() const {
+    if (!left.is_symbolic && !operand.is_symbolic) return std::nullopt;
+    if (left.write && operand.reads) return left.write;
+    return left.reads ? operand.write : std::nullopt;
+  }
+  void end_operand() { left.add(std::exchange(operand, {})); }
+  void end_expression() { left = operand = {}; }
+};
+
+// Whether this closing bracket ends a condition or a block, so that what follows begins anew.
+bool ends_statement_part(const CodeOutline& code, std::size_t at) {
+  if (code.word(at) == "}") return !is_among(code.word(at + 1), kUnorderedOperators);
+  return is_among(code.word(code.partner(at) - 1), " if constexpr for while switch ");
+}
+
+// Whether the value of what is in this closing bracket is no part of the result, unlike in `(a)` or `std::max(a, b)`.
+bool hides_its_value(const CodeOutline& code, std::size_t at) {
+  return code.word(at) != ")" || is_among(code.word(code.partner(at) - 2), " . -> ");
+}
+
+// Unlike the `*` of `++*count`.
+bool is_binary(const CodeOutline& code, std::size_t at) {
+  return is_among(code.word(at), kUnorderedOperators) && !is_among(code.word(at - 1), " ++ -- ! ");
+}
+
+// The `>` of a template's arguments that open at `at` and are followed by a call; else `at`.
+std::size_t end_of_template_call(const CodeOutline& code, std::size_t at) {
+  if (code.word(at) != "<") return at;
+  std::size_t end = at + 1;
+  while (is_cpp_identifier(code.word(end)) || code.word(end) == "::") ++end;
+  return code.word(end) == ">" && code.word(end + 1) == "(" ? end : at;
+}
+
+// Of a function that is being defined, whose name is no call and whose result type is no operand.
+bool begins_definition(const CodeOutline& code, std::size_t at) {
+  return code.word(at + 1) == "(" && is_among(code.word(code.partner(at + 1) + 1), " { const noexcept ");
+}
+
+}  // namespace
+
+std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToken> tokens) {
+  const CodeOutline code(tokens);
+  std::vector<BracketLevel> levels(1);
+  for (std::size_t at = 0; at < code.tokens().size(); ++at) {
+    const std::string_view word = code.word(at);
+    if (code.partner(at) > at) {
+      if (word == "{" && is_among(code.word(at - 1), " ) const noexcept ")) levels.back().end_expression();
+      levels.emplace_back();
+    } else if (code.partner(at) < at) {
+      Access inner = levels.back().whole;
+      inner.is_symbolic = inner.is_symbolic && !hides_its_value(code, at);
+      levels.pop_back();
+      if (ends_statement_part(code, at)) levels.back().end_expression();
+      levels.back().add(inner);
+      if (ends_statement_part(code, at)) levels.back().end_expression();
+    } else if (end_of_template_call(code, at) > at) {
+      at = end_of_template_call(code, at);
+    } else if (is_binary(code, at)) {
+      levels.back().end_operand();
+    } else if (is_among(word, kEndsOfOperands) || begins_definition(code, at)) {
+      if (code.writes(at)) levels.back().whole.add({at});
+      levels.back().end_expression();
+    } else {
+      levels.back().add({code.writes(at) ? std::optional(at) : std::nullopt, code.reads(at), code.may_be_symbolic(at)});
+    }
+    if (const auto write = levels.back().conflict()) return code.tokens()[*write];
+  }
+  return std::nullopt;
+}
+
+}  // namespace parley::cli
