@@ -65,6 +65,7 @@ struct MixedConfig {
   void set_plan(FaultPlan faults) {
     plan = std::move(faults);
     liars = discounted(plan, false);
+    forgetful = seen_forgetful(plan, facts_of<P>(honest));
     attacks.resize(plan.byzantine.size());
     for (std::size_t role = 0; role < attacks.size(); ++role) resolve(role);
   }
@@ -75,6 +76,7 @@ struct MixedConfig {
   std::uint32_t clients = 0;
   FaultPlan plan;
   ProcessSet liars;
+  ProcessSet forgetful;
   std::optional<typename P::Config> second;       // of second faces, where P declares one
   std::vector<std::vector<AttackOf<P>>> attacks;  // of each Byzantine process
   ActsByStrategy* acts = nullptr;                 // where one run counts what its strategies do; null: nowhere
@@ -212,10 +214,9 @@ struct Mixed {
   static Problem problem_under(const Config& config, const FaultPlan& plan, const ProcessSet& observed) {
     ProcessSet faultless = observed;
     for (const ByzantineFault& fault : plan.byzantine) faultless.erase(fault.process);
-    const ProtocolFacts& facts = facts_of<P>(config.honest);
-    const bool sees_forgetful = facts.sees_restarted && !facts.has_durable;
     for (const CrashFault& crash : plan.crashes)
-      if (!crash.restart_at_tick || sees_forgetful) faultless.erase(crash.process);
+      if (!crash.restart_at_tick) faultless.erase(crash.process);
+    seen_forgetful(plan, facts_of<P>(config.honest)).for_each([&](ProcessId process) { faultless.erase(process); });
     plan.churned.for_each([&](ProcessId process) { faultless.erase(process); });
     return initial_monitor<P>(config.honest, faultless);
   }

@@ -149,6 +149,16 @@ inline ProcessSet unheard(const FaultPlan& plan, const ProtocolFacts& facts) {
   return unheard;
 }
 
+// Those that restart without durable state, and whose outputs the monitor gets all the same. They are faulty, and
+// invariants do not speak of their states.
+inline ProcessSet seen_forgetful(const FaultPlan& plan, const ProtocolFacts& facts) {
+  if (!facts.sees_restarted || facts.has_durable) return {};
+  ProcessSet forgetful = plan.churned;
+  for (const CrashFault& crash : plan.crashes)
+    if (crash.restart_at_tick) forgetful.insert(crash.process);
+  return forgetful;
+}
+
 // The plan of a run that is the same before `tick`, and in which no further process becomes faulty. One that `forgets`
 // does so by a restart too.
 inline FaultPlan plan_before(FaultPlan plan, std::uint64_t tick, bool forgets) {

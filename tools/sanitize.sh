@@ -21,8 +21,6 @@ tsan_tests=(test_tcp test_explore test_campaign test_sim test_smt)
 # Only findings inside of libz3 are passed over.
 suppressions=$PWD/tools/sanitizers
 export LSAN_OPTIONS=suppressions=$suppressions/leaks.txt TSAN_OPTIONS=suppressions=$suppressions/threads.txt
-# GCC 12's leak check can crash on the thread-local variables of a loaded module.
-export ASAN_OPTIONS=intercept_tls_get_addr=0:${ASAN_OPTIONS:-}
 
 # sanitized PRESET FOLDER [TEST...]: builds and runs the tests of the given programs, or all tests.
 sanitized() {

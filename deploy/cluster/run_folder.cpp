@@ -73,13 +73,13 @@ tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experi
   merged.trace.seed = seed;
   merged.trace.experiment = experiment.document;
   merged.trace.dates_crashes = true;
+  count_forgetful(find_protocol(experiment), merged.trace, experiment.file);  // a final kill comes after those
   record_final_kills(kills, experiment, merged.trace);
   std::vector<std::uint32_t>& faulty = merged.trace.faulty;
   const bool sees_restarted = loaded_module(experiment.protocol).table->facts.sees_restarted;
   experiment.faults.churned.for_each([&](ProcessId id) {  // a node knows nothing of churn
     if (!sees_restarted && std::ranges::count(faulty, id.value) == 0) faulty.push_back(id.value);
   });
-  count_forgetful(find_protocol(experiment), merged.trace);
   return merged;
 }
 

@@ -4,6 +4,7 @@
 #include <ranges>
 #include <set>
 
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/engines/scope.hpp"
@@ -50,6 +51,7 @@ ProcessSet crashing_in(const Experiment& experiment, const world::Trace& trace) 
 
 // Whether a crash after so many steps is known to have come no earlier.
 bool is_dated(const world::Trace& trace, std::size_t steps) {
+  if (trace.engine == "simulate") return true;
   return trace.dates_crashes || (steps < trace.steps.size() && trace.steps[steps].is_stop);
 }
 
@@ -71,22 +73,22 @@ std::size_t end_of_life(const world::Trace& trace, std::uint32_t process, bool s
   return is_dated(trace, crash) ? crash : after_last_step;
 }
 
-// Returns whether it has added a violation.
-bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, const std::string& note,
-                       VerbResult& result) {
+// What the earlier run says of safety: its violations, and what only it has tested. Returns the first added violation.
+std::optional<std::string> add_safety(const Experiment& experiment, const VerbResult& earlier, const std::string& note,
+                                      VerbResult& result) {
   const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
-  bool has_added = false;
+  std::optional<std::string> added;
   for (const PropertyVerdict& found : earlier.verdicts) {
     const auto property = std::ranges::find(properties, found.property, &PropertyInfo::name);
     const auto verdict = std::ranges::find(result.verdicts, found.property, &PropertyVerdict::property);
-    if (found.verdict != Verdict::kViolated || property == properties.end() ||
-        property->kind != PropertyKind::kAlways || verdict == result.verdicts.end() ||
-        verdict->verdict == Verdict::kViolated)
+    if (property == properties.end() || property->kind != PropertyKind::kAlways || verdict == result.verdicts.end())
       continue;
+    if (found.verdict == Verdict::kHolds && is_untested(*verdict)) *verdict = found;
+    if (found.verdict != Verdict::kViolated || verdict->verdict == Verdict::kViolated) continue;
     *verdict = {found.property, Verdict::kViolated, verdict->seconds, note};
-    has_added = true;
+    if (!added) added = found.property;
   }
-  return has_added;
+  return added;
 }
 
 // A real run as if no later fault were to come.
@@ -174,11 +176,17 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
       std::ranges::any_of(experiment.faults.crashes, [](const auto& one) { return one.restart_at_tick.has_value(); }) ||
       (has_kills &&
        std::ranges::any_of(experiment.deploy.kills, [](const Kill& one) { return one.restart_after_ms.has_value(); }));
+  const ProtocolFacts& facts = facts_in(experiment);
   world::Scope scope;
   scope.limit("crash_strategy", std::ranges::any_of(experiment.faults.byzantine, faults::only_stops),
               "a server with the strategy crash never counts as correct");
-  scope.limit("forgetful", restarts && !facts_in(experiment).sees_restarted,
-              "without durable state, a process is faulty once it restarts, and its outputs are no longer judged");
+  scope.limit("forgetful", restarts && !facts.has_durable,
+              fmt::format("without durable state, a process is faulty once it restarts{}",
+                          facts.sees_restarted ? "" : ", and its outputs are no longer judged"));
+  // Such a monitor may demand an output of everybody.
+  const ProcessSet liars = faults::discounted(experiment.faults, false);
+  scope.limit("unseen", facts.sees_restarted && !liars.empty() && exit_status(result) == kExitViolated,
+              fmt::format("the monitor gets no output of {}, whose strategies may lie", to_text(liars)));
   const ProcessSet trusted = trusted_but_faulty(experiment);
   scope.limit("trusted", !trusted.empty(),
               fmt::format("the protocol trusts {}, but the plan makes it faulty, so its monitor may miss outputs",
@@ -188,7 +196,9 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
 
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
-  if (trace.engine != "node") return;
+  // A simulation has cut its trace before the crash already, if that shows a violation.
+  const bool lacks_evidence = trace.engine == "simulate" && std::ranges::any_of(result.verdicts, is_untested);
+  if (trace.engine != "node" && !lacks_evidence) return;
   const ProtocolEntry& entry = find_protocol(experiment);
   EndsOfTrust crashed;
   std::vector<std::uint32_t> stayed_up;
@@ -202,14 +212,16 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   if (crashed.empty() && stayed_up.empty()) return name_limits_of_crashes(experiment, 0, true, result);
   EarlierRun earlier{experiment, trace};
   // Only this form of the run explains the violation.
-  const auto keep_prefix = [&] {
-    if (result.traces.empty() && !experiment.churn)
-      keep_real_run("before-crash.trace.jsonl", earlier.trace, entry.properties, result);
+  const auto keep_prefix = [&](const std::optional<std::string>& violation) {
+    if (!result.traces.empty() || experiment.churn) return;
+    world::Trace prefix = earlier.trace;
+    if (violation) world::set_violation(prefix, *violation, entry.properties);
+    keep_real_run("before-crash.trace.jsonl", std::move(prefix), entry.properties, result);
   };
   for (const std::uint32_t process : stayed_up) earlier.count_as_correct(process);
   const bool has_recorded_violation = !std::exchange(earlier.trace.violation, {}).empty();  // it may show only earlier
   if (has_recorded_violation || !stayed_up.empty()) result = replay(earlier.experiment, earlier.trace);
-  if (!stayed_up.empty() && exit_status(result) == kExitViolated) keep_prefix();
+  if (!stayed_up.empty() && exit_status(result) == kExitViolated) keep_prefix(std::nullopt);
   const bool are_dated = std::ranges::all_of(crashed, [&](const auto& crash) { return is_dated(trace, crash.first); });
   name_limits_of_crashes(experiment, crashed.size(), are_dated, result);
   EndsOfTrust restarted = first_restarts(experiment, trace, crashed);
@@ -224,9 +236,9 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
       earlier.count_as_correct(process);
     }
     const std::string note = fmt::format("before p{} {}", process, is_restart ? "restarted" : "crashed");
-    if (ends.size() <= kJudgedCrashes &&
-        add_broken_safety(experiment, replay(earlier.experiment, earlier.trace), note, result))
-      keep_prefix();
+    if (ends.size() <= kJudgedCrashes)
+      if (const auto added = add_safety(experiment, replay(earlier.experiment, earlier.trace), note, result))
+        keep_prefix(added);
     ends.erase(ends.begin());
   }
 }

@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "experiment/engines/recorded_crash.hpp"
 #include "experiment/modules/module.hpp"
 #include "net/tcp/trace_file.hpp"
 #include "support/error.hpp"
@@ -123,7 +124,7 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
     if (!merged.trace.steps.empty()) merged.trace.failure->step.tick = merged.trace.steps.back().tick;
     if (merged.trace.violation.empty()) world::set_violation(merged.trace, kHandlersReturn.name, entry.properties);
   }
-  count_forgetful(entry, merged.trace);
+  count_forgetful(entry, merged.trace, files.front());
   return {std::move(merged.trace), merged.unsent, std::move(ends), is_unwatched};
 }
 
@@ -144,13 +145,23 @@ void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {
                                          found.trace.steps.size(), found.left_out)});
 }
 
-void count_forgetful(const ProtocolEntry& entry, world::Trace& trace) {
-  if (loaded_module(entry.name).table->facts.sees_restarted) return;
-  std::vector<std::uint32_t>& faulty = trace.faulty;
-  for (const world::TraceStep& step : trace.steps)
-    if (step.kind == world::EventKind::kRestart &&
-        std::find(faulty.begin(), faulty.end(), step.process) == faulty.end())
-      faulty.push_back(step.process);
+void count_forgetful(const ProtocolEntry& entry, world::Trace& trace, const std::filesystem::path& file) {
+  if (entry.has_durable) return;
+  const bool is_seen = loaded_module(entry.name).table->facts.sees_restarted;
+  ProcessSet counted;
+  if (is_seen) counted = faults::discounted(parse_experiment(trace.experiment, file).faults, true);
+  for (const std::uint32_t process : trace.faulty) counted.insert(ProcessId{process});
+  std::map<std::uint32_t, std::uint64_t> crashed_at;
+  for (const world::TraceStep& step : trace.steps) {
+    if (step.kind == world::EventKind::kCrash) crashed_at[step.process] = step.tick;
+    if (step.kind != world::EventKind::kRestart || !counted.insert(ProcessId{step.process})) continue;
+    if (is_seen) {
+      const std::uint64_t tick = crashed_at[step.process];
+      record_crash({ProcessId{step.process}, Ticks{tick}, Ticks{std::max(step.tick, tick + 1)}}, file, trace);
+    } else {
+      trace.faulty.push_back(step.process);
+    }
+  }
 }
 
 }  // namespace parley::cli

@@ -39,8 +39,8 @@ Experiment experiment_of(const world::Trace& trace, const std::filesystem::path&
 // That not all of the run was judged, as a verdict of its own.
 void tell_what_is_left_out(const FoundTrace& found, VerbResult& result);
 
-// Of real nodes: who restarted though its protocol keeps nothing has forgotten its promises, and is hidden from the
-// monitor like those whose restart the fault plan has.
-void count_forgetful(const ProtocolEntry& entry, world::Trace& trace);
+// Of real nodes: who restarted though its protocol keeps nothing has forgotten its promises, and becomes faulty, as
+// those whose restart the fault plan has. Paths in the trace's experiment are relative to `file`.
+void count_forgetful(const ProtocolEntry& entry, world::Trace& trace, const std::filesystem::path& file = {});
 
 }  // namespace parley::cli

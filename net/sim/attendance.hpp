@@ -18,8 +18,17 @@ class Attendance {
 
   // Whether the process is there from the beginning.
   bool begins(ProcessId process) const { return !later_.contains(process); }
-  // Nothing more is planned. Those who come and go keep no run going.
+  // Nothing more is planned. Those who come and go keep no run going that has fulfilled its properties.
   bool settled() const { return agenda_.done(); }
+  bool is_over() const { return settled() && !(churn_ && churn_->awaits_return()); }
+
+  // For a run in which nothing else is left to happen. It is not fair until those that are down have returned, and
+  // it would never end if others went on leaving meanwhile. Returns when the next one returns, or kNoLimit.
+  std::uint64_t end_churn(std::uint64_t now) {
+    if (!churn_) return kNoLimit;
+    churn_->end_departures();
+    return std::max(churn_->next_tick(), now + 1);
+  }
 
   // When to look again, given that otherwise something happens at `tick` (kNoLimit: never) and that it is now `now`.
   std::uint64_t next_tick(std::uint64_t tick, std::uint64_t now) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 namespace parley::sim {
 
@@ -34,9 +35,19 @@ Agenda::Plan ChurnClock::take() {
   return plan;
 }
 
+void ChurnClock::end_departures() {
+  if (!std::exchange(has_departures_, false)) return;
+  std::erase_if(heap_, [](const Agenda::Plan& plan) { return plan.kind == Agenda::Kind::kCrash; });
+  std::make_heap(heap_.begin(), heap_.end(), is_later);
+}
+
+bool ChurnClock::awaits_return() const {
+  return std::ranges::contains(heap_, Agenda::Kind::kRestart, &Agenda::Plan::kind);
+}
+
 void ChurnClock::push_crash(ProcessId process, std::uint64_t alive_at) {
   const std::uint64_t tick = alive_at + churn_->lifetime.sample(rng_);
-  if (tick < churn_->until_tick) push({tick, process, Agenda::Kind::kCrash});
+  if (has_departures_ && tick < churn_->until_tick) push({tick, process, Agenda::Kind::kCrash});
 }
 
 void ChurnClock::push(const Agenda::Plan& plan) {

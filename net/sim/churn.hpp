@@ -22,6 +22,10 @@ class ChurnClock {
   // Of one tick in order of processes. REQUIRES: next_tick() != kNever.
   Agenda::Plan take();
 
+  // From now on nobody leaves, and those that are down still return.
+  void end_departures();
+  bool awaits_return() const;
+
  private:
   void push_crash(ProcessId process, std::uint64_t alive_at);
   void push(const Agenda::Plan& plan);
@@ -29,6 +33,7 @@ class ChurnClock {
   const Churn* churn_;
   Rng rng_;
   std::vector<Agenda::Plan> heap_;
+  bool has_departures_ = true;
 };
 
 }  // namespace parley::sim

@@ -141,7 +141,7 @@ class Simulation {
   }
 
   // The queue may still hold alarms of timers that were cancelled.
-  bool is_quiet() const { return transit_.is_empty() && attendance_.settled() && !alarms_.any_armed(); }
+  bool is_quiet() const { return transit_.is_empty() && attendance_.is_over() && !alarms_.any_armed(); }
 
   // In loops within a tick, of which one may take minutes, the flag is looked at now and then.
   bool is_stopped_at(std::size_t turn) const { return turn % 256 == 0 && options_.is_stopped(); }
@@ -149,7 +149,8 @@ class Simulation {
   std::uint64_t next_tick() {
     std::uint64_t tick = std::min(queue_.next_tick(), driver_due_);
     if (backlog_ && !backlog_->empty()) tick = std::min(tick, scale_.next_whole_tick(queue_.now()));
-    return attendance_.next_tick(tick, queue_.now());
+    tick = attendance_.next_tick(tick, queue_.now());
+    return tick == Queue::kNever ? attendance_.end_churn(queue_.now()) : tick;
   }
 
   void run_tick(std::uint64_t tick) {

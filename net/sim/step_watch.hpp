@@ -30,6 +30,8 @@ class StepWatch {
     plan_after(0);
   }
 
+  void set_forgetful(ProcessSet forgetful) { invariants_.set_forgetful(std::move(forgetful)); }
+
   // Whether before() and after() must be called for the step that follows `steps` others.
   bool is_due(std::uint64_t steps) const { return steps >= next_due_; }
 

@@ -74,7 +74,9 @@ class TrustingWatch {
         : until(time),
           options(trusting(of_run, P::correct_under(config, plan))),
           monitor(P::problem_under(config, plan, options.correct)),
-          watch(config, options) {}
+          watch(config, options) {
+      watch.set_forgetful(seen_forgetful(plan, facts_of<P>(config)));
+    }
 
     std::uint64_t until;
     Options options;

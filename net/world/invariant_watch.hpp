@@ -40,6 +40,9 @@ class InvariantWatch {
       compares_steps_ |= wanted_.contains(first_ + index) && invariants_[index].scope == InvariantScope::kStep;
   }
 
+  // In place of those that the plan in the configuration restarts without durable state.
+  void set_forgetful(ProcessSet forgetful) { forgetful_ = std::move(forgetful); }
+
   bool is_idle() const { return wanted_ == broken_; }
   PropertySet broken() const { return broken_; }
   void reset() {
@@ -58,10 +61,10 @@ class InvariantWatch {
   // Judges `self`, alone and against the others. Linear in the number of processes.
   void inspect(ProcessId self, std::span<const LocalState<P>> locals, const ProcessSet& correct) {
     const void* before = std::exchange(has_before_, false) ? address_of(*before_) : nullptr;
-    if (is_idle() || !correct.contains(self)) return;
+    if (is_idle() || !counts(self, correct)) return;
     states_.assign(locals.size(), nullptr);
     for (std::uint32_t id = 0; id < locals.size(); ++id)
-      if (const auto* state = state_of(locals[id]); state != nullptr && correct.contains(ProcessId{id}))
+      if (const auto* state = state_of(locals[id]); state != nullptr && counts(ProcessId{id}, correct))
         states_[id] = address_of(*state);
     const Inspection inspection{address_of(honest_config()), self, address_of(locals[self.value].durable), before,
                                 states_};
@@ -74,7 +77,7 @@ class InvariantWatch {
   template <class Q>
   void note_sent(ProcessId self, const LocalState<P>& local, const Effects<Q>& effects, const ProcessSet& correct,
                  SignatureLog& log) {
-    if (follows_signatures() && correct.contains(self) && state_of(local) != nullptr)
+    if (follows_signatures() && counts(self, correct) && state_of(local) != nullptr)
       broken_ = broken_ | signature_rules_.add_sent<Q>(self, effects, log);
   }
 
@@ -110,6 +113,12 @@ class InvariantWatch {
     }
   }
 
+  bool counts(ProcessId id, const ProcessSet& correct) const {
+    if constexpr (requires { config_->forgetful; })
+      if ((forgetful_ ? *forgetful_ : config_->forgetful).contains(id)) return false;
+    return correct.contains(id);
+  }
+
   const typename Honest::State* state_of(const LocalState<P>& local) const {
     if (!local.up) return nullptr;
     if constexpr (kWraps) {
@@ -124,6 +133,7 @@ class InvariantWatch {
   std::size_t first_;
   PropertySet wanted_;
   PropertySet broken_;
+  std::optional<ProcessSet> forgetful_;
   SignatureRules signature_rules_{invariants_, first_, wanted_};
   SignatureLog signatures_;  // of apply()
   bool compares_steps_ = false;

@@ -103,6 +103,49 @@ class Commit(Node):
         self.emit(Decided(True))
 """
 
+# p0 takes the lead at each start, but with `has_clock` it marks that only before tick 9.
+RESTARTED = """\
+from parley import *
+
+@message
+class Ping:
+    pass
+
+@message
+class Leads:
+    pass
+
+class Leaders(Monitor):
+    sees_restarted = True
+    leaders: set[Id]
+    has_repeated: bool
+
+    def observe(self, who: Id, output: Leads | Ping) -> None:
+        if output == Leads() and who in self.correct:
+            self.has_repeated |= who in self.leaders
+            self.leaders.add(who)
+
+    @always
+    def once(self) -> bool:
+        return not self.has_repeated
+
+class Restarted(Node):
+    monitor = Leaders
+    has_clock: Parameter[bool] = True
+    has_lead: bool
+
+    def on_start(self) -> None:
+        self.has_lead = self.id == 0 and (not self.has_clock or self.now() < 9)
+        self.emit(Ping() if self.id else Leads())
+
+    def on_ping(self, sender: Id, ping: Ping) -> None:
+        pass
+
+    @each_process
+    def leads(self) -> bool:
+        return self.has_lead or self.id > 0
+"""
+
 # p0 stands for a contract.
 TRUSTING = """\
 from parley import *
@@ -207,7 +250,32 @@ class Crashes(Case):
 
     def test_a_process_that_crashes_later_tests_a_safety_property(self):
         self.write("lock.py", LOCK.replace("self.emit(self.id == {holder})", "").format(start="self.id == 0 and self.emit(True)", ping="pass", timer="pass"))
-        self.check(0, "lock", [{"process": 0, "at_tick": 5}], properties=["exclusion"])
+        self.check(0, "lock", [{"process": 0, "at_tick": 50}], properties=["exclusion"])
+        self.parley(0, "replay out/simulate.trace.jsonl --source lock.py")
+        self.check(0, "lock", [{"process": 0, "at_tick": 50}], "up --time-limit 2", properties=["exclusion"], deploy={"tick_ms": 10})
+
+    def test_a_process_that_is_killed_and_restarted_is_faulty_although_it_is_seen(self):
+        self.write("restarted.py", RESTARTED)
+        self.check(0, "restarted", [{"process": 0, "at_tick": 5, "restart_at_tick": 9}], until="time", max_ticks=150)
+        kills = [{"on_output": "Leads", "after_ms": 200, "restart_after_ms": 100}]
+        self.check(0, "restarted", [], "up --time-limit 3", deploy={"tick_ms": 10, "kills": kills}, parameters={"has_clock": False})
+        self.parley(0, "replay out/up.trace.jsonl --source restarted.py")
+        self.parley(0, f"replay {' '.join(f'out/up/node-{who}.trace.jsonl' for who in range(4))} --source restarted.py")
+
+    def test_an_invariant_sees_such_a_process_until_its_crash(self):
+        self.write("restarted.py", RESTARTED.replace("return self.has_lead or", "return not self.has_lead or"))
+        self.check(1, "restarted", [{"process": 0, "at_tick": 5, "restart_at_tick": 9}], until="time", max_ticks=150)
+
+    def test_a_run_waits_for_those_that_churn_has_taken(self):
+        churn = {"processes": [0], "lifetime": 5, "downtime": 40}
+        self.scripted(1, [(0, 45, 1), (1, 1, 2)], [], sees_restarted=True, churn=churn, until="time", max_ticks=600)
+
+    def test_the_trace_before_a_crash_has_its_own_violation(self):
+        never_three = "\n    @always\n    def never_three(self) -> bool:\n        return 3 not in self.values\n\nclass Scripted"
+        self.write("two.py", SCRIPTED.format(uniform=False, sees_restarted=False, now="0").replace("\nclass Scripted", never_three))
+        options = {"parameters": {"acts": [0, 2, 3, 1, 120, 1, 2, 120, 2]}, "deploy": {"tick_ms": 10}}
+        self.check(1, "two", [{"process": 0, "at_tick": 70}], "up --time-limit 3", "before-crash", **options)
+        self.assertEqual({one["property"]: one["verdict"] for one in self.result["verdicts"]}, {"alike": "holds", "never_three": "violated"})
 
     def test_the_verdict_says_if_the_plan_crashes_a_trusted_process(self):
         self.write("trusting.py", TRUSTING)

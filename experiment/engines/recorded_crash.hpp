@@ -1,0 +1,13 @@
+// A real run may have crashes that nobody planned. It is judged as if they had been planned.
+#pragma once
+
+#include "experiment/experiment.hpp"
+#include "net/world/trace.hpp"
+
+namespace parley::cli {
+
+// Adds it to the crashes of the trace's experiment, so that a later replay gives the same verdicts. Does nothing if no
+// plan can have this crash, for example of a Byzantine process. `file` is that of the experiment.
+void record_crash(const faults::CrashFault& crash, const std::filesystem::path& file, world::Trace& trace);
+
+}  // namespace parley::cli
