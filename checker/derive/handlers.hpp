@@ -82,6 +82,7 @@ struct Vocabulary {
   bool is_uniform = false;            // the monitor also sees the outputs of processes that crash
   std::vector<std::int64_t> values;   // of the integers in messages
   bool may_need_more_values = false;  // the language could not show that those stand for all others
+  bool has_untried_entries = false;   // a table of the code may treat some of the others differently
   std::vector<MessageInfo> messages;
   std::vector<PropertyOfMonitor> properties;
   std::vector<std::string> left_out;  // properties that are about some run, and not about all

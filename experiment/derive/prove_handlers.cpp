@@ -60,10 +60,13 @@ world::Scope scope_of_proof(const derive::Derivation& made, const Experiment& ex
 // It names what narrows the proof most; the scope has the rest.
 std::string note_of_proof(const derive::Derivation& made) {
   const std::vector<std::int64_t>& values = made.vocabulary.values;
-  return fmt::format("proved for every n and t >= 1{}{}{}",
+  return fmt::format("proved for every n and t >= 1{}{}{}{}",
                      values.empty() ? "" : fmt::format(", with the integers {}", fmt::join(values, ", ")),
                      made.process.leaves_bounds ? ", within_bounds" : "",
-                     made.vocabulary.may_need_more_values ? "; a flaw that needs more integers may be missed" : "");
+                     made.vocabulary.may_need_more_values ? "; a flaw that needs more integers may be missed" : "",
+                     made.vocabulary.has_untried_entries
+                         ? "; a flaw in how a table or a mask treats other integers may be missed"
+                         : "");
 }
 
 // The properties that the command or the experiment names, or else all that speak of every run.

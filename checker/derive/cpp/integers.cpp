@@ -19,9 +19,11 @@ constexpr const char* kComputedAdvice =
 // A gap of fewer integers below a bound of the code may index a table or a mask, which no comparison shows.
 constexpr std::uint64_t kLongestTable = 1024;
 // So many integers in a row have every index of a small table that a remainder or a mask selects from.
-constexpr std::uint64_t kResidues = 16;
+constexpr std::uint64_t kResidues = 32;
 // For all integers of such a gap together. These take about a second.
 constexpr std::size_t kMostPathsForTable = 150'000;
+// Where the code is known to have a table, more time is well spent.
+constexpr std::size_t kMostPathsWithLookups = 10 * kMostPathsForTable;
 
 std::uint64_t bits_of(std::int64_t integer) {
   return static_cast<std::uint64_t>(integer);
@@ -300,7 +302,7 @@ class Lister {
 
   // Whether all that the coverage leaves of the gap was seen to be treated alike, unless this lists an integer.
   // The further integers may lead to code that the `first` ones did not reach.
-  bool confirm(const Gap& gap, const Integers& first, const Coverage& coverage) {
+  bool confirm(const Gap& gap, const Integers& first, Coverage& coverage) {
     const Integers covered(coverage.integers.begin(), coverage.integers.end());
     const std::uint64_t members = gap.members_in(covered);
     if (members > gap.span()) return true;
@@ -310,10 +312,12 @@ class Lister {
     const Extent extent = search_once(rest, others);
     const bool is_of_byte = gap.low >= 0 && gap.high <= UINT8_MAX && ranges_.contains({0, gap.high});  // needs no bound
     if (rest.span() < 3 || lessons_.listed.size() > listed) return extent.is_whole;
-    const auto is_affordable = [&](std::uint64_t span) { return extent.paths * span <= kMostPathsForTable; };
+    const std::size_t budget = code_.has_lookups ? kMostPathsWithLookups : kMostPathsForTable;
+    const auto is_affordable = [&](std::uint64_t span) { return extent.paths * span <= budget; };
     if ((may_be_index(gap) || is_of_byte) && is_affordable(rest.span()))
       return search(rest, members_of(rest), others).is_whole;
-    if (rest.span() >= kResidues && fits_every_field(rest) && is_affordable(kResidues))
+    coverage.has_untried_entries |= code_.has_lookups;
+    if (code_.has_lookups && rest.span() >= kResidues && fits_every_field(rest) && is_affordable(kResidues))
       search(rest, members_of({rest.low, rest.at(kResidues - 1)}), others);
     if (!may_be_index(gap)) return extent.is_whole;
     // A constant that the code only tests for, such as the sender's value, is no bound: both sides get the same tests.

@@ -93,6 +93,7 @@ Machine::Machine(const Code& code, Coverage coverage, Observer* observer)
   words_.twins = std::move(coverage.twins);
   words_.lasts = std::move(coverage.lasts);
   words.may_need_more_values = coverage.may_need_more;
+  words.has_untried_entries = coverage.has_untried_entries;
   words_.names = code.names;
   words.resilience = code.resilience;
   words.is_byzantine = code.facts->tolerates_byzantine;

@@ -35,6 +35,7 @@ struct Code {
   std::set<Who> names;  // in the Config
   Places* places = nullptr;
   const std::atomic<bool>* stop = nullptr;
+  bool has_lookups = false;  // in constant tables or masks, which tell integers apart with no comparison
 };
 
 // Throws NotDerivable unless the engine can list the messages, and print the timers and outputs.

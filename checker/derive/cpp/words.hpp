@@ -62,6 +62,7 @@ struct Coverage {
   std::vector<Twins> twins = {};
   bool may_need_more = false;
   std::set<std::int64_t> lasts = {};  // of the gaps that have further integers, whether or not they have a twin
+  bool has_untried_entries = false;   // the code has lookups, and not all integers were tried
 };
 
 class Words {

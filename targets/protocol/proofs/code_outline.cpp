@@ -43,7 +43,8 @@ CodeOutline::CodeOutline(std::span<const PlacedToken> tokens) {
   for (std::size_t at = 0; at < tokens_.size(); ++at) {
     if (is_among(word(at - 1), " struct class enum using typename ")) constants_.insert(word(at));
     if (word(at) == "{" && at > end_of_block && !opens_namespace(at)) end_of_block = partner(at);
-    if (word(at) == "(") note_function(at, at > end_of_block && word(at - 2) != "::");
+    if (word(at) == "(") note_function(at - 1, at, at > end_of_block && word(at - 2) != "::");
+    if (word(at) == "[" && word(at - 1) == "=") note_function(at - 2, arguments_of(partner(at)), false);
     if (symbolic_types_.contains(word(at))) note_symbolic_names(at);
   }
   for (std::size_t known = SIZE_MAX; std::exchange(known, writers_.size()) != writers_.size();)
@@ -75,10 +76,10 @@ void CodeOutline::note_symbolic_names(std::size_t type) {
     if (is_name(word(at)) && (at == type || is_among(word(at + 1), " = ; , ( ) { : "))) symbolic_.insert(word(at));
 }
 
-void CodeOutline::note_function(std::size_t parameters, bool is_free) {
-  const bool is_lambda = word(parameters - 1) == "]" && word(partner(parameters - 1) - 1) == "=";
-  Function function{is_lambda ? partner(parameters - 1) - 2 : parameters - 1, parameters, partner(parameters) + 1};
-  if (!is_name(word(function.name))) return;
+void CodeOutline::note_function(std::size_t name, std::size_t parameters, bool is_free) {
+  if (!is_name(word(name))) return;
+  const bool is_lambda = word(name + 1) == "=";
+  Function function{name, parameters, word(parameters) == "(" ? partner(parameters) + 1 : parameters};
   function.is_const = word(function.body) == "const";
   while (is_among(word(function.body), " const noexcept mutable & ")) ++function.body;
   if (word(function.body) == "->")
@@ -111,7 +112,7 @@ bool CodeOutline::may_write(const Function& function) const {
 bool CodeOutline::is_declared_at(std::size_t at) const {
   const std::size_t type = is_among(word(at - 1), " & * ") ? at - 2 : at - 1;
   const bool follows_template = word(type) == ">" && (type < at - 1 || is_among(word(at + 1), " = { "));
-  return (is_name(word(type)) || follows_template) && is_among(word(at + 1), " = { ; , ) : ");
+  return (is_name(word(type)) || follows_template) && is_among(word(at + 1), " = { ; , ) : [ ");
 }
 
 CodeOutline::Declaration CodeOutline::declaration_of(std::size_t use) const {
@@ -120,8 +121,12 @@ CodeOutline::Declaration CodeOutline::declaration_of(std::size_t use) const {
   if (at >= tokens_.size()) return {};
   const bool is_value = !is_among(word(at - 1), " & * ");
   Declaration found;
-  for (std::size_t before = at - 1; before < at && !is_among(word(before), " ( , ; { } "); --before)
+  int depth = 0;  // in the arguments of a template
+  for (std::size_t before = at - 1; before < at && !is_among(word(before), " ( ; { } "); --before) {
+    depth += (word(before) == ">" ? 1 : 0) - (word(before) == "<" ? 1 : 0);
+    if (word(before) == "," && depth == 0) break;
     found.is_fixed |= is_among(word(before), " constexpr Config ") || (is_value && word(before) == "const");
+  }
   for (const Function& function : functions_) {
     if (!is_value || at < function.parameters || partner(function.body) < use) continue;
     found.is_local_value = true;
@@ -136,7 +141,7 @@ bool CodeOutline::is_bare(std::size_t at) const {
 
 bool CodeOutline::writes(std::size_t at) const {
   const std::string_view name = word(at);
-  if (word(at + 1) == "(" && (writers_.contains(name) || is_among(name, kLibraryWriters))) return true;
+  if ((writers_.contains(name) || is_among(name, kLibraryWriters)) && word(arguments_of(at)) == "(") return true;
   const bool counts = name == "++" || name == "--";
   if (!counts && !is_among(name, kAssignments)) return false;
   const std::size_t target = counts && is_name(word(at + 1)) ? at + 1 : at - 1;
@@ -158,6 +163,22 @@ bool CodeOutline::reads(std::size_t at) const {
 
 bool CodeOutline::may_be_symbolic(std::size_t at) const {
   return symbolic_.contains(word(at)) && !is_among(word(at + 1), " . -> ");
+}
+
+bool CodeOutline::is_constant_or_local(std::size_t at) const {
+  if (!is_name(word(at))) return false;
+  const Declaration declaration = declaration_of(at);
+  return declaration.is_fixed || (declaration.is_local_value && !declaration.is_parameter);
+}
+
+std::size_t CodeOutline::arguments_of(std::size_t at) const {
+  if (word(at + 1) != "<") return at + 1;
+  std::size_t end = at + 2;
+  for (int depth = 1; depth > 0; ++end) {
+    if (!is_cpp_identifier(word(end)) && !is_cpp_number(word(end)) && !is_among(word(end), " :: , < > ")) return at + 1;
+    depth += (word(end) == "<" ? 1 : 0) - (word(end) == ">" ? 1 : 0);
+  }
+  return word(end) == "(" ? end : at + 1;
 }
 
 }  // namespace parley::cli

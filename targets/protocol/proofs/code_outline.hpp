@@ -25,11 +25,15 @@ class CodeOutline {
   bool reads(std::size_t at) const;
   // Whether the value that it names or returns may be a count or an id.
   bool may_be_symbolic(std::size_t at) const;
+  // Whether it names a constant, the Config, or a variable of its own function's body.
+  bool is_constant_or_local(std::size_t at) const;
+  // Where the arguments of a call begin if this token names the function: after those of a template, if it has any.
+  std::size_t arguments_of(std::size_t at) const;
 
  private:
   struct Function {
     std::size_t name = 0;
-    std::size_t parameters = 0;  // the positions of opening brackets
+    std::size_t parameters = 0;  // the positions of opening brackets; a lambda may have only the second
     std::size_t body = 0;
     bool sees_only_parameters = false;
     bool is_const = false;
@@ -41,7 +45,7 @@ class CodeOutline {
   };
 
   void match_brackets();
-  void note_function(std::size_t parameters, bool is_free);
+  void note_function(std::size_t name, std::size_t parameters, bool is_free);
   void note_symbolic_names(std::size_t type);
   bool opens_namespace(std::size_t brace) const;
   bool has_open_parameter(const Function& function) const;

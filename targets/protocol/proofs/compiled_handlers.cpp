@@ -103,7 +103,9 @@ class CompiledHandlers final : public derive::Handlers {
       throw EnvironmentError("cannot load the symbolic build: " + std::string(dlerror()));
     code_.exported = static_cast<const derive::cpp::Export*>(dlsym(handle, "parley_symbolic"));
     const auto* type = static_cast<const ParameterType* const*>(dlsym(handle, "parley_symbolic_parameters"));
-    check(code_.exported != nullptr && type != nullptr, "a symbolic build has its exports");
+    const auto* has_lookups = static_cast<const bool*>(dlsym(handle, "parley_symbolic_has_lookups"));
+    check(code_.exported != nullptr && type != nullptr && has_lookups != nullptr, "a symbolic build has its exports");
+    code_.has_lookups = *has_lookups;
     code_.read_parameters = [&experiment, type](void* config) {
       parameters_detail::read_object(experiment.parameters(), **type, config, true);
     };
@@ -128,9 +130,11 @@ std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path&
   return std::make_unique<CompiledHandlers>(folder, experiment, stop);
 }
 
-world::Scope scope_of_compiled_handlers() {
+world::Scope scope_of_compiled_handlers(const Experiment& experiment) {
   world::Scope scope;
   scope.limit("overflow", true, "n up to a million, where no Count overflows");
+  scope.limit("apply", loaded_module(experiment.protocol).table->facts.has_records,
+              "apply is not followed, so a failure in it may be missed");
   return scope;
 }
 

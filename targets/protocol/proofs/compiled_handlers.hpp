@@ -16,6 +16,6 @@ std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path&
                                                     const std::atomic<bool>* stop);
 
 // What a proof of them leaves out or trusts, beyond that of any language.
-world::Scope scope_of_compiled_handlers();
+world::Scope scope_of_compiled_handlers(const Experiment& experiment);
 
 }  // namespace parley::cli

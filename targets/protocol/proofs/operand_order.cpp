@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "targets/compiled/cpp_tokens.hpp"
 #include "targets/protocol/proofs/code_outline.hpp"
 
 namespace parley::cli {
@@ -27,18 +26,27 @@ struct Access {
 
 // What lies in one pair of brackets, as far as it has been read.
 struct BracketLevel {
+  bool is_call = false;
   Access whole;
   Access left;     // the operands before the last operator
   Access operand;  // the present one
+  // Of a call's arguments. GCC reads a plain count before the other arguments, and copies a symbolic one after them.
+  std::optional<std::size_t> write_in_argument;
+  bool has_count_as_argument = false;
 
   void add(const Access& access) {
     whole.add(access);
     operand.add(access);
   }
   std::optional<std::size_t> conflict() const {
+    if (write_in_argument && has_count_as_argument) return write_in_argument;
     if (!left.is_symbolic && !operand.is_symbolic) return std::nullopt;
     if (left.write && operand.reads) return left.write;
     return left.reads ? operand.write : std::nullopt;
+  }
+  void end_argument() {
+    if (operand.write) write_in_argument = operand.write;
+    has_count_as_argument |= !operand.write && operand.reads && operand.is_symbolic;
   }
   void end_operand() { left.add(std::exchange(operand, {})); }
   void end_expression() { left = operand = {}; }
@@ -60,14 +68,6 @@ bool is_binary(const CodeOutline& code, std::size_t at) {
   return is_among(code.word(at), kUnorderedOperators) && !is_among(code.word(at - 1), " ++ -- ! ");
 }
 
-// The `>` of a template's arguments that open at `at` and are followed by a call; else `at`.
-std::size_t end_of_template_call(const CodeOutline& code, std::size_t at) {
-  if (code.word(at) != "<") return at;
-  std::size_t end = at + 1;
-  while (is_cpp_identifier(code.word(end)) || code.word(end) == "::") ++end;
-  return code.word(end) == ">" && code.word(end + 1) == "(" ? end : at;
-}
-
 // Of a function that is being defined, whose name is no call and whose result type is no operand.
 bool begins_definition(const CodeOutline& code, std::size_t at) {
   return code.word(at + 1) == "(" && is_among(code.word(code.partner(at + 1) + 1), " { const noexcept ");
@@ -80,9 +80,11 @@ std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToke
   std::vector<BracketLevel> levels(1);
   for (std::size_t at = 0; at < code.tokens().size(); ++at) {
     const std::string_view word = code.word(at);
+    if (levels.back().is_call && (word == "," || word == ")")) levels.back().end_argument();
+    if (const auto write = levels.back().conflict()) return code.tokens()[*write];
     if (code.partner(at) > at) {
       if (word == "{" && is_among(code.word(at - 1), " ) const noexcept ")) levels.back().end_expression();
-      levels.emplace_back();
+      levels.emplace_back().is_call = word == "(" && !ends_statement_part(code, code.partner(at));
     } else if (code.partner(at) < at) {
       Access inner = levels.back().whole;
       inner.is_symbolic = inner.is_symbolic && !hides_its_value(code, at);
@@ -90,8 +92,6 @@ std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToke
       if (ends_statement_part(code, at)) levels.back().end_expression();
       levels.back().add(inner);
       if (ends_statement_part(code, at)) levels.back().end_expression();
-    } else if (end_of_template_call(code, at) > at) {
-      at = end_of_template_call(code, at);
     } else if (is_binary(code, at)) {
       levels.back().end_operand();
     } else if (is_among(word, kEndsOfOperands) || begins_definition(code, at)) {
@@ -99,8 +99,8 @@ std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToke
       levels.back().end_expression();
     } else {
       levels.back().add({code.writes(at) ? std::optional(at) : std::nullopt, code.reads(at), code.may_be_symbolic(at)});
+      at = code.arguments_of(at) - 1;
     }
-    if (const auto write = levels.back().conflict()) return code.tokens()[*write];
   }
   return std::nullopt;
 }

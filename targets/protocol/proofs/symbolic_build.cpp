@@ -16,6 +16,7 @@
 #include "support/replace.hpp"
 #include "targets/compiled/compile.hpp"
 #include "targets/compiled/enum_definitions.hpp"
+#include "targets/protocol/proofs/lookups.hpp"
 #include "targets/protocol/proofs/unseen_access.hpp"
 
 namespace parley::cli {
@@ -111,7 +112,8 @@ class SymbolicBuild {
     // With -fwhole-program, the object has only what a handler can reach. Without optimisation, each call has its line.
     const std::filesystem::path object = cache_.draft(key + ".o");
     run_compiler({"-O0", "-g1", "-fwhole-program", "-ftoplevel-reorder", "-fsanitize-coverage=trace-cmp", "-include",
-                  enums_header, "-MD", "-MT", "object", "-MF", cache_.draft(key + ".d"), "-c", entry, "-o", object});
+                  enums_header, "-MD", "-MT", "object", "-MF", cache_.draft(key + ".d"), "-c", entry, "-o", object,
+                  fmt::format("-DPARLEY_HAS_LOOKUPS={}", has_lookups(text.view()))});
     refuse(unseen_access_in_code(text.view()));
     const std::string symbols = tool_output({"nm", "--demangle", "--format=sysv", object}, "a proof needs GNU nm");
     if (symbols.find("parley_symbolic_parameters|") == std::string::npos)

@@ -70,7 +70,7 @@ VerbOutcome verify_handlers(const VerbCall& call) {
     for (const KeptTrace& kept : result.traces)
       if (kept.trace.violation == verdict.property) verdict.evidence = (command.out / kept.name).string();
   if (proof.derivation) {
-    world::Scope scope = hosted == nullptr ? scope_of_compiled_handlers() : world::Scope();
+    world::Scope scope = hosted == nullptr ? scope_of_compiled_handlers(experiment) : world::Scope();
     scope.limit("time_bounds", !experiment.attack.bounds.empty(), "not the bounds on time that /attack sets");
     add_scope(scope, result);
     const std::string stem = "verify-" + experiment.protocol;

@@ -205,7 +205,8 @@ class Cpp(Case):
         for way in ["keeps_set", "checks_index", "searches_list", "sorts_list", "adds_first_votes"]:
             with self.subTest(way):
                 self.verify_way(0, way)
-                self.assertNotIn("may be missed", self.said)
+                self.assertNotIn("needs more integers", self.said)
+                self.assertIn("a table or a mask treats other integers", self.said)  # those of the other ways
 
     def test_the_verdict_says_if_the_choice_of_integers_is_in_doubt(self):
         for way in small_or_whole(["keeps_largest", "keeps_by_round"], ["keeps_largest", "keeps_by_round", "after_many_steps"]):

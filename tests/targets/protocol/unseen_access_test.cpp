@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "targets/protocol/proofs/lookups.hpp"
+
 namespace parley::cli {
 namespace {
 
@@ -43,10 +45,12 @@ struct State { SymbolicSet votes; bool bit; SymbolicCount both() const { return 
                SymbolicCount take(SymbolicId id) { votes.insert(id); return votes.size(); } };
 SymbolicCount quorum(const Config& config) { return config.n - config.t; }
 SymbolicCount add(State& state, SymbolicId id) { return state.take(id); }
+template <int kBy> SymbolicCount shift(State& state) { return state.take({}); }
 SymbolicCount flip(State& state) { state.bit = !state.bit; return 1; }
 SymbolicCount sum(State& state) { SymbolicCount all = 0; for (int i = 0; i < 2; ++i) all += state.both(); return all; }
 void handle(const Config& config, State& state, SymbolicId from, const Vote& vote) {
   const auto peek = [&](bool) { return state.votes.size(); };
+  const auto drop = [&] { return state.votes.erase(from); };
   const auto note = [&]() -> SymbolicCount { state.votes.erase(from); return 0; };
 )" + statements + "}");
 }
@@ -54,12 +58,13 @@ void handle(const Config& config, State& state, SymbolicId from, const Vote& vot
 TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
   for (const char* code : {"return state.votes.size() + add(state, from);", "if (add(state, from) == state.both()) {}",
                            "f(2 * (state.take(from) - 1) < peek(true));", "x = peek(state.bit) + flip(state);",
-                           "auto& votes = state.votes; x = note() >= votes.size();",
+                           "auto& votes = state.votes; x = note() >= votes.size();", "x = drop() + state.votes.size();",
+                           "x = shift<2>(state) + state.both();", "f(add(state, from), state.both());",
                            "x = (state.votes.insert(from) ? 1 : 0) + state.votes.size();",
                            "x = std::exchange(state.votes, {}).size() != std::max(state.both(), config.t);"}) {
     const std::optional<UnseenAccess> found = access_in_handler(code);
     ASSERT_TRUE(found) << code;
-    EXPECT_EQ(found->place.line, 17U) << code;
+    EXPECT_EQ(found->place.line, 19U) << code;
   }
   for (const char* code :
        {"if (add(state, from) >= quorum(config)) {}", "x = add(state, from) > 2 * config.t + 1;",
@@ -67,8 +72,25 @@ TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
         "if (state.votes.insert(from) && state.votes.size() > config.t) {}", "x = peek(true) + peek(false);",
         "if (state.votes.insert(from)) *x = state.both() + 1;", "x += add(state, from); x += state.both();",
         "x = state.log.emplace(from, vote.value).first->second != vote.value;",
-        "x = static_cast<SymbolicCount>(add(state, from));"})
+        "f(config, state, add(state, from), from);", "x = static_cast<SymbolicCount>(add(state, from));"})
     EXPECT_FALSE(access_in_handler(code)) << code;
+}
+
+TEST(Lookups, ConstantTablesAndMasksAreToldFromTallies) {
+  const auto looks_up = [](const std::string& statement) {
+    return has_lookups(R"(struct parley_users_code_begins;
+constexpr std::array<Kind, 4> kKinds{};  constexpr bool kFlags[8] = {};  constexpr auto kMask = 5U;
+struct State { std::array<std::optional<Value>, 2> kept; std::map<Value, std::set<Value>> votes; };
+void handle(const Config& config, State& state, Value value) { )" +
+                       statement + "}");
+  };
+  for (const char* code : {"kKinds[value];", "ns::kFlags[value & 7];", "kKinds.at(value);", "config.weights[value];",
+                           "(kMask >> value) & 1;", "(1U << value) & kMask;", "\"ab\"[value % 2];",
+                           "std::array{1, 2}[value];", "table()[value];", "int own[2] = {1, 2}; own[value];"})
+    EXPECT_TRUE(looks_up(code)) << code;
+  for (const char* code : {"", "state.votes[value].insert(1);", "state.kept.at(value);", "kKinds[1];", "x = 1 << 4;",
+                           "const auto [a, b] = f([&] {});", "if (x) [[likely]] {}", "auto& s = state.kept; s[value];"})
+    EXPECT_FALSE(looks_up(code)) << code;
 }
 
 TEST(UnseenAccess, GlobalsAndUnknownImportsAreRefused) {

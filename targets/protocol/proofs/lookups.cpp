@@ -1,0 +1,40 @@
+#include "targets/protocol/proofs/lookups.hpp"
+
+#include "targets/compiled/cpp_tokens.hpp"
+#include "targets/protocol/proofs/code_outline.hpp"
+
+namespace parley::cli {
+namespace {
+
+// Whether the expression that ends at `last` may be a table with fixed entries, unlike a tally of the state.
+bool may_be_table(const CodeOutline& code, std::size_t last) {
+  while (code.word(last) == "]" || is_among(code.word(last - 1), " . -> "))
+    last = code.word(last) == "]" && code.partner(last) < last ? code.partner(last) - 1 : last - 2;
+  const std::string_view root = code.word(last);
+  return root == ")" || root == "}" || root.starts_with('"') || code.is_constant_or_local(last);
+}
+
+bool is_lookup(const CodeOutline& code, std::size_t at) {
+  const auto varies = [&](std::size_t first) {
+    return !is_among(code.word(first), " [ ] ") &&
+           (!is_cpp_number(code.word(first)) || !is_among(code.word(first + 1), " ] ) ; , & | "));
+  };
+  const std::string_view word = code.word(at);
+  if (word == "[") return varies(at + 1) && may_be_table(code, at - 1);
+  if (is_among(word, " at test ") && code.word(at - 1) == ".") return varies(at + 2) && may_be_table(code, at - 2);
+  if (word == "<<") return varies(at + 1);
+  // Two templates end after a type, which is no constant.
+  return word == ">" && code.word(at + 1) == ">" && varies(at + 2) &&
+         (is_cpp_number(code.word(at - 1)) || may_be_table(code, at - 1));
+}
+
+}  // namespace
+
+bool has_lookups(std::string_view preprocessed) {
+  const CodeOutline code(users_tokens(preprocessed));
+  for (std::size_t at = 0; at < code.tokens().size(); ++at)
+    if (is_lookup(code, at)) return true;
+  return false;
+}
+
+}  // namespace parley::cli

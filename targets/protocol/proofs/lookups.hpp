@@ -1,0 +1,12 @@
+// A constant table or a mask tells integers apart with no comparison, so a proof cannot learn from a few of them how
+// the code treats the others.
+#pragma once
+
+#include <string_view>
+
+namespace parley::cli {
+
+// Whether the code indexes such a table, or shifts, by anything but a literal. It takes what users_tokens() takes.
+bool has_lookups(std::string_view preprocessed);
+
+}  // namespace parley::cli
