@@ -38,6 +38,9 @@ std::optional<ProcessSet> faulty_in(const world::Trace& trace, const Experiment&
   if (!facts.sees_restarted) forgetful.for_each([&](ProcessId id) { faulty.insert(id); });
   // In the trace of an earlier release, the monitor may have seen no faulty process.
   const ProcessSet discounted = faults::discounted(experiment.faults, !entry.has_durable);
+  for (const world::TraceStep& step : trace.steps)  // the part of a real run before a crash may end before a restart
+    if (!entry.has_durable && trace.engine == "node" && step.kind == world::EventKind::kCrash)
+      forgetful.insert(ProcessId{step.process});
   for (const std::uint32_t id : trace.faulty)
     if (discounted.contains(ProcessId{id}) || forgetful.contains(ProcessId{id})) faulty.insert(ProcessId{id});
   return faulty;

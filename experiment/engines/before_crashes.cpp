@@ -51,7 +51,6 @@ ProcessSet crashing_in(const Experiment& experiment, const world::Trace& trace) 
 
 // Whether a crash after so many steps is known to have come no earlier.
 bool is_dated(const world::Trace& trace, std::size_t steps) {
-  if (trace.engine == "simulate") return true;
   return trace.dates_crashes || (steps < trace.steps.size() && trace.steps[steps].is_stop);
 }
 
@@ -89,6 +88,25 @@ std::optional<std::string> add_safety(const Experiment& experiment, const VerbRe
     if (!added) added = found.property;
   }
   return added;
+}
+
+// If a violation shows only before a crash, a simulation has cut its trace there already.
+void add_evidence_of_simulation(const Experiment& experiment, const world::Trace& trace,
+                                VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
+  using Running = faults::Mixed<Erased>;
+  for (const std::uint64_t tick : trusted_ticks(experiment, facts_in(experiment))) {
+    if (std::ranges::none_of(result.verdicts, is_untested)) return;
+    const Running::Config config(honest_config<Erased>(experiment), experiment.faults);
+    Experiment earlier = experiment;
+    earlier.faults = Running::plan_before(config, tick);
+    world::Trace prefix = trace;
+    prefix.violation.clear();
+    prefix.failure.reset();
+    cut_before(experiment, earlier.faults, Running::correct_under(config, earlier.faults), tick, prefix);
+    VerbResult found = replay(earlier, prefix);
+    std::erase_if(found.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kHolds; });
+    add_safety(experiment, found, "", result);
+  }
 }
 
 // A real run as if no later fault were to come.
@@ -196,9 +214,8 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
 
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
-  // A simulation has cut its trace before the crash already, if that shows a violation.
-  const bool lacks_evidence = trace.engine == "simulate" && std::ranges::any_of(result.verdicts, is_untested);
-  if (trace.engine != "node" && !lacks_evidence) return;
+  if (trace.engine == "simulate") return add_evidence_of_simulation(experiment, trace, replay, result);
+  if (trace.engine != "node") return;
   const ProtocolEntry& entry = find_protocol(experiment);
   EndsOfTrust crashed;
   std::vector<std::uint32_t> stayed_up;

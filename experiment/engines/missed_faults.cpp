@@ -161,6 +161,7 @@ MissedFaultTally::MissedFaultTally(const Experiment& experiment) : experiment_(&
 
 void MissedFaultTally::add(const sim::RunResult& run, bool has_kills) {
   has_kills_ |= has_kills;
+  has_departure_ |= !run.departed.empty();
   last_tick_ = std::max(last_tick_, run.counters.ticks);
   faults::add_acts(run.acts, acts_);
   if (run.ending == sim::Ending::kViolation || run.ending == sim::Ending::kStopped) return;
@@ -178,7 +179,9 @@ void MissedFaultTally::report(VerbResult& result) const {
   auto next = ended_before_.begin();
   for (const TimedFault& fault : timed_faults(*experiment_)) {
     for (; next != ended_before_.end() && next->first <= fault.tick; ++next) ended += next->second;
-    if (fault.tick <= last_tick_) struck.insert(fault.kind);
+    const bool is_idle_churn = fault.kind == TimedFault::Kind::kChurn && !has_departure_;
+    if (fault.tick <= last_tick_ && !is_idle_churn) struck.insert(fault.kind);
+    if (is_idle_churn && ended == 0 && runs_ > 0) missed.emplace_back("/churn took no process before the run ended");
     if (ended > 0)
       missed.push_back(
           fmt::format("{} did not happen in {} of {} runs, which ended earlier", fault.text(), ended, runs_));

@@ -25,6 +25,7 @@ class MissedFaultTally {
   std::uint64_t runs_ = 0;
   std::uint64_t last_tick_ = 0;
   bool has_kills_ = false;
+  bool has_departure_ = false;
   std::map<std::uint64_t, std::uint64_t> ended_before_;  // runs, by the first planned tick that they did not reach
   std::map<std::uint64_t, std::uint64_t> dormant_;       // runs, by the bit of a stop
   faults::ActsByStrategy acts_;

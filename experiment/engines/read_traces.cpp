@@ -147,17 +147,18 @@ void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {
 
 void count_forgetful(const ProtocolEntry& entry, world::Trace& trace, const std::filesystem::path& file) {
   if (entry.has_durable) return;
-  const bool is_seen = loaded_module(entry.name).table->facts.sees_restarted;
-  ProcessSet counted;
-  if (is_seen) counted = faults::discounted(parse_experiment(trace.experiment, file).faults, true);
+  const ProtocolFacts& facts = loaded_module(entry.name).table->facts;
+  std::optional<Experiment> planned;
+  if (facts.sees_restarted) planned = parse_experiment(trace.experiment, file);
+  ProcessSet counted = planned ? faults::seen_forgetful(planned->faults, facts) : ProcessSet();
   for (const std::uint32_t process : trace.faulty) counted.insert(ProcessId{process});
   std::map<std::uint32_t, std::uint64_t> crashed_at;
   for (const world::TraceStep& step : trace.steps) {
     if (step.kind == world::EventKind::kCrash) crashed_at[step.process] = step.tick;
     if (step.kind != world::EventKind::kRestart || !counted.insert(ProcessId{step.process})) continue;
-    if (is_seen) {
-      const std::uint64_t tick = crashed_at[step.process];
-      record_crash({ProcessId{step.process}, Ticks{tick}, Ticks{std::max(step.tick, tick + 1)}}, file, trace);
+    if (planned) {  // which only says who is faulty; the steps have the times, in microseconds
+      const std::uint64_t tick = crashed_at[step.process] / 1000 / planned->deploy.tick_ms;
+      record_crash({ProcessId{step.process}, Ticks{tick}, Ticks{tick + 1}}, file, trace);
     } else {
       trace.faulty.push_back(step.process);
     }

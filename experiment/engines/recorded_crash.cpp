@@ -15,8 +15,15 @@ namespace {
 nlohmann::json with_crash(const Experiment& experiment, const faults::CrashFault& crash) {
   nlohmann::json document = experiment.document;
   nlohmann::json& crashes = document["faults"]["crashes"];
-  crashes.push_back({{"process", crash.process.value}, {"at_tick", crash.at_tick.count}});
-  if (crash.restart_at_tick) crashes.back()["restart_at_tick"] = crash.restart_at_tick->count;
+  nlohmann::json added{{"process", crash.process.value}, {"at_tick", crash.at_tick.count}};
+  if (crash.restart_at_tick) added["restart_at_tick"] = crash.restart_at_tick->count;
+  if (crashes.is_null()) crashes = nlohmann::json::array();
+  // Those of one process must be in order. Nothing follows a crash for good.
+  const auto is_later = [&](const nlohmann::json& one) {
+    return crash.restart_at_tick && one.value("process", nlohmann::json()) == crash.process.value &&
+           one.value("at_tick", std::uint64_t{0}) > crash.at_tick.count;
+  };
+  crashes.insert(std::find_if(crashes.begin(), crashes.end(), is_later), std::move(added));
   document.erase("joins");
   for (const sim::Join& join : experiment.joins)
     if (join.process != crash.process)

@@ -56,6 +56,8 @@ void walk_run(Run& run, const Each& each) {
 void put_run(const sim::RunResult& run, std::string& bytes) {
   walk_run(run, [&bytes](const auto& member) { put(member, bytes); });
   put_text(run.failure, bytes);
+  put(std::size_t{run.departed.size()}, bytes);
+  run.departed.for_each([&](ProcessId process) { put(process, bytes); });
   put(run.measures.size(), bytes);
   for (const auto& [name, value] : run.measures) {
     put_text(name, bytes);
@@ -73,6 +75,12 @@ sim::RunResult get_run(std::string_view& bytes) {
   sim::RunResult run;
   walk_run(run, [&bytes](auto& member) { get(member, bytes); });
   run.failure = get_text(bytes);
+  std::size_t departed = 0;
+  get(departed, bytes);
+  for (ProcessId process; departed > 0; --departed) {
+    get(process, bytes);
+    run.departed.insert(process);
+  }
   std::size_t measures = 0;
   get(measures, bytes);
   for (; measures > 0; --measures) {

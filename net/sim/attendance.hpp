@@ -40,14 +40,19 @@ class Attendance {
   // The next that is due at `tick`: planned ones first.
   std::optional<Agenda::Plan> take(std::uint64_t tick) {
     if (!agenda_.done() && agenda_.next_tick() <= tick) return agenda_.take();
-    if (churn_ && churn_->next_tick() <= tick) return churn_->take();
-    return std::nullopt;
+    if (!churn_ || churn_->next_tick() > tick) return std::nullopt;
+    const Agenda::Plan drawn = churn_->take();
+    departed_.insert(drawn.process);
+    return drawn;
   }
+
+  const ProcessSet& departed() const { return departed_; }
 
  private:
   Agenda agenda_;
   std::optional<ChurnClock> churn_;
   ProcessSet later_;
+  ProcessSet departed_;
 };
 
 }  // namespace parley::sim

@@ -79,6 +79,7 @@ struct RunResult {
   std::uint64_t dormant_stops = 0;  // faults/dormant.hpp; only from cli::Simulator
   faults::ActsByStrategy acts = {};  // the same
   PropertySet broken_before_crash = {};  // with Options::trusted_until
+  ProcessSet departed = {};              // those that churn has taken
 };
 
 // Whether a run may never fall quiet. A wrapper may use timers of its own around a protocol that has none, and falls

@@ -336,7 +336,9 @@ class Simulation {
   }
 
   RunResult result(Ending ending) {
-    RunResult result{.ending = ending, .broken_before_crash = trusting_.reach(kNoLimit, locals_)};
+    RunResult result{.ending = ending, .witnessed = witnessed_in(monitor_), .unfulfilled = unfulfilled_in(monitor_)};
+    result.broken_before_crash = trusting_.reach(kNoLimit, locals_);
+    result.departed = attendance_.departed();
     result.tested = tested_ | trusting_.tested(facts_of<P>(stepper_.config()).properties);
     if (ending == Ending::kTime) counters_.ticks = options_.max_ticks;
     result.counters = scale_.in_ticks(counters_);
@@ -349,8 +351,6 @@ class Simulation {
       result.measures.emplace_back(
           "latency_p50", static_cast<double>(operations_.quantile(0.5)) / static_cast<double>(scale_.time_of(1)));
     result.broken = monitor_.broken() | watch_.finish(locals_, result);
-    result.witnessed = witnessed_in(monitor_);
-    result.unfulfilled = unfulfilled_in(monitor_);
     result.trace = watch_.take_trace();
     if (ending == Ending::kStopped) return result;  // the hashes are those of whole runs
     result.state_hash = hash128(monitor_);

@@ -1,6 +1,7 @@
 """A later crash or restart hides no violation, and makes none: crashes_test.py PROGRAM [unittest options]."""
 
 import collections
+import json
 import random
 import sys
 import unittest
@@ -171,6 +172,28 @@ class Other(Party, ids=[1, 2, 3]):
     pass
 """
 
+# Everybody learns at tick 5 that p0 leads.
+ELECTED = """\
+from parley import *
+from parley.problems import LeaderElection
+
+@message
+class Ping:
+    pass
+
+class Elected(Node):
+    monitor = LeaderElection
+
+    def on_start(self) -> None:
+        self.set_timer(5)
+
+    def on_timer(self) -> None:
+        self.emit(0)
+
+    def on_ping(self, sender: Id, ping: Ping) -> None:
+        pass
+"""
+
 LAST_TICK = 12
 
 
@@ -262,6 +285,15 @@ class Crashes(Case):
         self.parley(0, "replay out/up.trace.jsonl --source restarted.py")
         self.parley(0, f"replay {' '.join(f'out/up/node-{who}.trace.jsonl' for who in range(4))} --source restarted.py")
 
+    def test_such_a_restart_is_recorded_before_a_planned_stop(self):
+        self.write("restarted.py", RESTARTED)
+        kills = [{"on_output": "Leads", "after_ms": 100, "restart_after_ms": 100}]
+        self.write("e.json", {"protocol": "restarted", "n": 2, "t": 1, "properties": ["once"], "deploy": {"tick_ms": 10, "kills": kills}, "faults": {"crashes": [{"process": 0, "at_tick": 300}]}})
+        self.parley(0, "up e.json --source restarted.py --time-limit 3.5")
+        with open(self.folder / "out/up.trace.jsonl") as trace:
+            crashes = json.loads(trace.readline())["experiment"]["faults"]["crashes"]
+        self.assertEqual(["restart_at_tick" in crash for crash in crashes], [True, False])
+
     def test_an_invariant_sees_such_a_process_until_its_crash(self):
         self.write("restarted.py", RESTARTED.replace("return self.has_lead or", "return not self.has_lead or"))
         self.check(1, "restarted", [{"process": 0, "at_tick": 5, "restart_at_tick": 9}], until="time", max_ticks=150)
@@ -269,6 +301,23 @@ class Crashes(Case):
     def test_a_run_waits_for_those_that_churn_has_taken(self):
         churn = {"processes": [0], "lifetime": 5, "downtime": 40}
         self.scripted(1, [(0, 45, 1), (1, 1, 2)], [], sees_restarted=True, churn=churn, until="time", max_ticks=600)
+
+    def test_a_process_that_churn_never_takes_may_lead(self):
+        self.write("elected.py", ELECTED)
+        for lifetime, status in [(5000, 0), (2, 1)]:
+            self.check(status, "elected", [], churn={"processes": [0], "lifetime": lifetime}, properties=["termination"])
+            self.assertEqual("/churn took no process" in self.said, status == 0, self.said)
+
+    def test_a_replay_keeps_a_liveness_violation_beside_an_untested_property(self):
+        self.write("commit.py", COMMIT.replace("self.n - self.refuses", "self.n + 1"))
+        self.check(1, "commit", [{"process": 0, "at_tick": 5}])
+
+    def test_the_part_before_a_crash_may_end_while_a_killed_node_is_down(self):
+        kills = [{"on_output": "Leads", "after_ms": 100, "restart_after_ms": 1500}]
+        late = RESTARTED.replace("sees_restarted = True", "").replace("self.emit(Ping() if self.id else Leads())", "self.emit(Ping() if self.id else Leads()); self.set_timer(60)")
+        self.write("restarted.py", late.replace("    def on_ping", "    def on_timer(self) -> None:\n        for _ in range(2 * (self.id == 1)):\n            self.emit(Leads())\n\n    def on_ping"))
+        options = {"deploy": {"tick_ms": 10, "kills": kills}, "parameters": {"has_clock": False}}
+        self.check(1, "restarted", [{"process": 1, "at_tick": 120}], "up --time-limit 3", "before-crash", **options)
 
     def test_the_trace_before_a_crash_has_its_own_violation(self):
         never_three = "\n    @always\n    def never_three(self) -> bool:\n        return 3 not in self.values\n\nclass Scripted"
