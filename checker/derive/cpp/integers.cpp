@@ -313,11 +313,11 @@ class Lister {
     const bool is_of_byte = gap.low >= 0 && gap.high <= UINT8_MAX && ranges_.contains({0, gap.high});  // needs no bound
     if (rest.span() < 3 || lessons_.listed.size() > listed) return extent.is_whole;
     const std::size_t budget = code_.has_lookups ? kMostPathsWithLookups : kMostPathsForTable;
-    const auto is_affordable = [&](std::uint64_t span) { return extent.paths * span <= budget; };
-    if ((may_be_index(gap) || is_of_byte) && is_affordable(rest.span()))
+    if ((may_be_index(gap) || is_of_byte) && extent.paths * rest.span() <= budget)
       return search(rest, members_of(rest), others).is_whole;
     coverage.has_untried_entries |= code_.has_lookups;
-    if (code_.has_lookups && rest.span() >= kResidues && fits_every_field(rest) && is_affordable(kResidues))
+    if (code_.has_lookups && rest.span() >= kResidues && fits_every_field(rest) &&
+        extent.paths * kResidues <= kMostPathsForTable)
       search(rest, members_of({rest.low, rest.at(kResidues - 1)}), others);
     if (!may_be_index(gap)) return extent.is_whole;
     // A constant that the code only tests for, such as the sender's value, is no bound: both sides get the same tests.

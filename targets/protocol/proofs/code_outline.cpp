@@ -1,5 +1,6 @@
 #include "targets/protocol/proofs/code_outline.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <utility>
@@ -80,7 +81,6 @@ void CodeOutline::note_function(std::size_t name, std::size_t parameters, bool i
   if (!is_name(word(name))) return;
   const bool is_lambda = word(name + 1) == "=";
   Function function{name, parameters, word(parameters) == "(" ? partner(parameters) + 1 : parameters};
-  function.is_const = word(function.body) == "const";
   while (is_among(word(function.body), " const noexcept mutable & ")) ++function.body;
   if (word(function.body) == "->")
     while (function.body < tokens_.size() && !is_among(word(function.body), " { ; ) ")) ++function.body;
@@ -102,7 +102,7 @@ bool CodeOutline::has_open_parameter(const Function& function) const {
 }
 
 bool CodeOutline::may_write(const Function& function) const {
-  if ((function.sees_only_parameters || function.is_const) && !has_open_parameter(function)) return false;
+  if (function.sees_only_parameters && !has_open_parameter(function)) return false;
   for (std::size_t at = function.body; at < partner(function.body); ++at)
     if (writes(at)) return true;
   return false;
@@ -120,11 +120,13 @@ CodeOutline::Declaration CodeOutline::declaration_of(std::size_t use) const {
   while (at < tokens_.size() && (word(at) != word(use) || !is_declared_at(at))) --at;
   if (at >= tokens_.size()) return {};
   const bool is_value = !is_among(word(at - 1), " & * ");
-  Declaration found;
+  Declaration found{.is_found = true};
   int depth = 0;  // in the arguments of a template
   for (std::size_t before = at - 1; before < at && !is_among(word(before), " ( ; { } "); --before) {
     depth += (word(before) == ">" ? 1 : 0) - (word(before) == "<" ? 1 : 0);
     if (word(before) == "," && depth == 0) break;
+    found.is_constexpr |= word(before) == "constexpr";
+    found.is_const |= word(before) == "const";
     found.is_fixed |= is_among(word(before), " constexpr Config ") || (is_value && word(before) == "const");
   }
   for (const Function& function : functions_) {
@@ -139,8 +141,16 @@ bool CodeOutline::is_bare(std::size_t at) const {
   return is_name(word(at)) && !is_among(word(at - 1), " . -> :: ") && !is_among(word(at + 1), " . -> :: [ ( ");
 }
 
+// Nothing is known of what a function object or a parameter does.
+bool CodeOutline::calls_object(std::size_t at) const {
+  if (word(at + 1) != "(" || !is_name(word(at)) || is_among(word(at - 1), " . -> :: ")) return false;
+  const auto is_it = [&](const Function& function) { return word(function.name) == word(at); };
+  return std::ranges::none_of(functions_, is_it) && declaration_of(at).is_found;
+}
+
 bool CodeOutline::writes(std::size_t at) const {
   const std::string_view name = word(at);
+  if (calls_object(at)) return true;
   if ((writers_.contains(name) || is_among(name, kLibraryWriters)) && word(arguments_of(at)) == "(") return true;
   const bool counts = name == "++" || name == "--";
   if (!counts && !is_among(name, kAssignments)) return false;
@@ -168,7 +178,14 @@ bool CodeOutline::may_be_symbolic(std::size_t at) const {
 bool CodeOutline::is_constant_or_local(std::size_t at) const {
   if (!is_name(word(at))) return false;
   const Declaration declaration = declaration_of(at);
-  return declaration.is_fixed || (declaration.is_local_value && !declaration.is_parameter);
+  const bool is_const_range = declaration.is_const && (word(at + 1) == "[" || word(at + 2) == "at");
+  return declaration.is_fixed || is_const_range || (declaration.is_local_value && !declaration.is_parameter);
+}
+
+bool CodeOutline::is_constexpr(std::size_t at) const {
+  for (std::size_t other = 0; other < tokens_.size(); ++other)
+    if (word(other) == word(at) && is_declared_at(other) && declaration_of(other).is_constexpr) return true;
+  return false;
 }
 
 std::size_t CodeOutline::arguments_of(std::size_t at) const {

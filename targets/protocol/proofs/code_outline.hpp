@@ -25,8 +25,10 @@ class CodeOutline {
   bool reads(std::size_t at) const;
   // Whether the value that it names or returns may be a count or an id.
   bool may_be_symbolic(std::size_t at) const;
-  // Whether it names a constant, the Config, or a variable of its own function's body.
+  // Whether it names a constant, the Config, a variable of its own function's body, or a const range by itself.
   bool is_constant_or_local(std::size_t at) const;
+  // Whether a constant has this name anywhere. Its use in `value & kMask` looks like a declaration itself.
+  bool is_constexpr(std::size_t at) const;
   // Where the arguments of a call begin if this token names the function: after those of a template, if it has any.
   std::size_t arguments_of(std::size_t at) const;
 
@@ -36,9 +38,11 @@ class CodeOutline {
     std::size_t parameters = 0;  // the positions of opening brackets; a lambda may have only the second
     std::size_t body = 0;
     bool sees_only_parameters = false;
-    bool is_const = false;
   };
   struct Declaration {
+    bool is_found = false;
+    bool is_const = false;
+    bool is_constexpr = false;
     bool is_fixed = false;  // a constant, or the Config
     bool is_local_value = false;
     bool is_parameter = false;
@@ -53,6 +57,7 @@ class CodeOutline {
   bool is_declared_at(std::size_t at) const;
   Declaration declaration_of(std::size_t use) const;
   bool is_bare(std::size_t at) const;
+  bool calls_object(std::size_t at) const;
 
   std::vector<PlacedToken> tokens_;
   std::vector<std::size_t> partners_;

@@ -14,14 +14,16 @@
 namespace parley::cli {
 namespace {
 
-// The greatest r such that validate() accepts no n <= r * t, at these t. The scope names it.
+// The greatest r such that validate() accepts no n <= r * t, at these t. The scope names it. With the last t, every n
+// has the processes that the parameters name.
 std::int64_t resilience_of(const ProtocolModule& module, const Experiment& experiment) {
   constexpr std::uint32_t kMostResilience = 10;
+  constexpr std::uint32_t kLargestTried = 1000;  // each of up to ten times as many sizes is configured
   const auto read = [&](const ParameterType& type, void* config) {
     parameters_detail::read_object(experiment.parameters(), type, config, true);
   };
   std::optional<std::uint32_t> least;
-  for (const std::uint32_t t : {1U, 2U, 3U, 10U})
+  for (const std::uint32_t t : {1U, 2U, 3U, 10U, std::min(experiment.n, kLargestTried)})
     for (std::uint32_t n = t + 1; n <= least.value_or(kMostResilience) * t + 1; ++n) {
       if (Erased::validate(module.configure({n, t, experiment.network.topology, read}))) continue;
       least = (n - 1) / t;

@@ -6,7 +6,7 @@
 
 namespace parley::cli {
 
-// Whether the code indexes such a table, or shifts, by anything but a literal. It takes what users_tokens() takes.
+// Whether the code indexes such a table, shifts, or takes a remainder or some bits. It takes what users_tokens() takes.
 bool has_lookups(std::string_view preprocessed);
 
 }  // namespace parley::cli

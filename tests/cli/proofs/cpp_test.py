@@ -156,7 +156,7 @@ class Cpp(Case):
         for style in small_or_whole(["first_vote", "by_value", "missing"], STYLES):
             with self.subTest(style):
                 self.verify(0, "holds (proved)", "every t >= 1 and n > 3t", "up to a million", echoes={"style": style})
-                self.assertRegex(self.notes()["agreement"], "with the integers 0, 1, 2$")
+                self.assertRegex(self.notes()["agreement"], "with the integers 0, 1, 2; a flaw in how a table [^;]*$")  # of the slips
 
     def test_a_flaw_that_needs_several_unlisted_integers_is_found(self):
         self.verify(0, "0, 1, 2, 3", properties=["agreement"], echoes={"slip": "ignores_small"})
@@ -221,6 +221,9 @@ class Cpp(Case):
         self.assertNotEqual(self.verify_way(1, "as_index", source=signed), "holds")
         self.show_flaw("as_index", claims_to_leader(-1), source=signed)
         self.verify_way(0, "checks_index", source=signed)
+
+    def test_a_high_id_in_the_parameters_does_not_raise_the_resilience(self):
+        self.parley((0, 3), f"verify '{SOURCE}' --spec integrity --set n=50 --set t=16 --set parameters/has_readies=false --set parameters/sender=49", "n > 3t")
 
     def test_a_flaw_beyond_the_smallest_size_is_shown_by_a_run_of_the_code(self):
         self.verify(1, "by a run of the code at n = 5, t = 1", properties=["agreement"], echo_quorum="over_two_t")

@@ -56,12 +56,13 @@ void handle(const Config& config, State& state, SymbolicId from, const Vote& vot
 }
 
 TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
-  for (const char* code : {"return state.votes.size() + add(state, from);", "if (add(state, from) == state.both()) {}",
-                           "f(2 * (state.take(from) - 1) < peek(true));", "x = peek(state.bit) + flip(state);",
-                           "auto& votes = state.votes; x = note() >= votes.size();", "x = drop() + state.votes.size();",
-                           "x = shift<2>(state) + state.both();", "f(add(state, from), state.both());",
-                           "x = (state.votes.insert(from) ? 1 : 0) + state.votes.size();",
-                           "x = std::exchange(state.votes, {}).size() != std::max(state.both(), config.t);"}) {
+  for (const char* code :
+       {"return state.votes.size() + add(state, from);", "if (add(state, from) == state.both()) {}",
+        "f(2 * (state.take(from) - 1) < peek(true));", "x = peek(state.bit) + flip(state);",
+        "auto& votes = state.votes; x = note() >= votes.size();", "x = drop() + state.votes.size();",
+        "const Adder more{state}; x = state.both() < more(from);", "x = shift<2>(state) + state.both();",
+        "f(add(state, from), state.both());", "x = (state.votes.insert(from) ? 1 : 0) + state.votes.size();",
+        "x = std::exchange(state.votes, {}).size() != std::max(state.both(), config.t);"}) {
     const std::optional<UnseenAccess> found = access_in_handler(code);
     ASSERT_TRUE(found) << code;
     EXPECT_EQ(found->place.line, 19U) << code;
@@ -84,12 +85,16 @@ struct State { std::array<std::optional<Value>, 2> kept; std::map<Value, std::se
 void handle(const Config& config, State& state, Value value) { )" +
                        statement + "}");
   };
-  for (const char* code : {"kKinds[value];", "ns::kFlags[value & 7];", "kKinds.at(value);", "config.weights[value];",
-                           "(kMask >> value) & 1;", "(1U << value) & kMask;", "\"ab\"[value % 2];",
-                           "std::array{1, 2}[value];", "table()[value];", "int own[2] = {1, 2}; own[value];"})
+  for (const char* code :
+       {"kKinds[value];", "ns::kFlags[value & 7];", "kKinds.at(value);", "config.weights[value];",
+        "(kMask >> value) & 1;", "(1U << value) & kMask;", "\"ab\"[value % 2];", "std::array{1, 2}[value];",
+        "table()[value];", "x = state.enabled >> value;", "*std::next(first, value % 8);", "f(value & kMask);",
+        "f(value % state.kept.size());", "const Kind* kinds = g(); kinds[value];", "int own[2] = {1, 2}; own[value];"})
     EXPECT_TRUE(looks_up(code)) << code;
-  for (const char* code : {"", "state.votes[value].insert(1);", "state.kept.at(value);", "kKinds[1];", "x = 1 << 4;",
-                           "const auto [a, b] = f([&] {});", "if (x) [[likely]] {}", "auto& s = state.kept; s[value];"})
+  for (const char* code :
+       {"", "state.votes[value].insert(1);", "state.kept.at(value);", "kKinds[1];", "x = 1 << 4;",
+        "x = value % config.n;", "const Config& other = config;", "std::is_same_v<std::decay_t<decltype(x)>, A<B<2>>>;",
+        "const auto [a, b] = f([&] {});", "if (x) [[likely]] {}", "auto& s = state.kept; s[value];"})
     EXPECT_FALSE(looks_up(code)) << code;
 }
 
