@@ -29,7 +29,8 @@ void count_stayers_as_correct(Experiment experiment, sim::Options options, sim::
   experiment.faults.churned = run.departed;
   const faults::MixedConfig<P> config = mixed_config<P>(experiment);
   options.correct = faults::Mixed<P>::correct(config);
-  options.judged = {};
+  options.judged = {};  // this run must last as long as the first one did
+  options.min_ticks = sim::kNoLimit;
   options.record_trace = false;
   const sim::RunResult again = fastest_simulator<P>(experiment, config)(options);
   run.unfulfilled = run.unfulfilled & again.unfulfilled;

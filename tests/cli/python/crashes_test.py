@@ -308,6 +308,11 @@ class Crashes(Case):
             self.check(status, "elected", [], churn={"processes": [0], "lifetime": lifetime}, properties=["termination"])
             self.assertEqual("/churn took no process" in self.said, status == 0, self.said)
 
+    def test_a_leader_that_stays_does_not_excuse_a_later_loss_of_it(self):
+        doubts = ELECTED.replace("self.emit(0)", "self.emit(0 if self.now() == 5 else None)\n        if self.now() == 5:\n            self.set_timer(20)")
+        self.write("elected.py", doubts)
+        self.check(1, "elected", [], churn={"processes": [0], "lifetime": 5000}, properties=["termination"])
+
     def test_a_replay_keeps_a_liveness_violation_beside_an_untested_property(self):
         self.write("commit.py", COMMIT.replace("self.n - self.refuses", "self.n + 1"))
         self.check(1, "commit", [{"process": 0, "at_tick": 5}])
