@@ -1,6 +1,7 @@
 #include "checker/derive/cpp/integers.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <limits>
@@ -36,6 +37,9 @@ std::vector<std::int64_t> samples_of(const Gap& gap, const Integers& others, con
   const std::int64_t least = others.empty() ? 0 : std::min<std::int64_t>(*others.begin(), 0);
   if (gap.high == kLargest && ranges.begin()->low == 0 && least > -kLargest) found.back() = least - 1;
   found.resize(std::min<std::uint64_t>(found.size(), gap.span() + 1));
+  // With the gap's end, this one has every bit that a flag below a bound of the code could be.
+  const auto ones = static_cast<std::int64_t>(std::bit_floor(bits_of(gap.high)) - 1);
+  if (gap.low >= 0 && gap.span() > Gap::kStride && (ones & ~gap.high) != 0 && gap.contains(ones)) found.push_back(ones);
   return found;
 }
 

@@ -125,7 +125,6 @@ CodeOutline::Declaration CodeOutline::declaration_of(std::size_t use) const {
   for (std::size_t before = at - 1; before < at && !is_among(word(before), " ( ; { } "); --before) {
     depth += (word(before) == ">" ? 1 : 0) - (word(before) == "<" ? 1 : 0);
     if (word(before) == "," && depth == 0) break;
-    found.is_constexpr |= word(before) == "constexpr";
     found.is_const |= word(before) == "const";
     found.is_fixed |= is_among(word(before), " constexpr Config ") || (is_value && word(before) == "const");
   }
@@ -182,10 +181,11 @@ bool CodeOutline::is_constant_or_local(std::size_t at) const {
   return declaration.is_fixed || is_const_range || (declaration.is_local_value && !declaration.is_parameter);
 }
 
-bool CodeOutline::is_constexpr(std::size_t at) const {
-  for (std::size_t other = 0; other < tokens_.size(); ++other)
-    if (word(other) == word(at) && is_declared_at(other) && declaration_of(other).is_constexpr) return true;
-  return false;
+// Parley's own types are declared in no file of the user's, and are known by the capital that begins their names.
+bool CodeOutline::is_type(std::size_t at) const {
+  const std::string_view name = word(at);
+  const bool is_capitalised = name.size() > 1 && name[0] >= 'A' && name[0] <= 'Z' && name[1] >= 'a';
+  return is_capitalised || constants_.contains(name) || is_among(name, kFixedWords) || word(at - 2) == "std";
 }
 
 std::size_t CodeOutline::arguments_of(std::size_t at) const {

@@ -27,8 +27,7 @@ class CodeOutline {
   bool may_be_symbolic(std::size_t at) const;
   // Whether it names a constant, the Config, a variable of its own function's body, or a const range by itself.
   bool is_constant_or_local(std::size_t at) const;
-  // Whether a constant has this name anywhere. Its use in `value & kMask` looks like a declaration itself.
-  bool is_constexpr(std::size_t at) const;
+  bool is_type(std::size_t at) const;
   // Where the arguments of a call begin if this token names the function: after those of a template, if it has any.
   std::size_t arguments_of(std::size_t at) const;
 
@@ -42,7 +41,6 @@ class CodeOutline {
   struct Declaration {
     bool is_found = false;
     bool is_const = false;
-    bool is_constexpr = false;
     bool is_fixed = false;  // a constant, or the Config
     bool is_local_value = false;
     bool is_parameter = false;

@@ -27,15 +27,17 @@ bool closes_templates(const CodeOutline& code, std::size_t at) {
   }
 }
 
-// A literal, a named constant or the size of a table, unlike `config.n`.
-bool is_constant(const CodeOutline& code, std::size_t at) {
-  if (is_cpp_number(code.word(at))) return true;
-  while (is_among(code.word(at + 1), " . -> :: ")) at += 2;
-  return code.word(at) == "size" || code.is_constexpr(at);
+// Unlike a reference, as in `State& state`, or an address.
+bool is_binary_and(const CodeOutline& code, std::size_t at) {
+  const std::string_view left = code.word(at - 1);
+  if (is_among(left, " ) ] ")) return true;
+  return is_cpp_number(left) || (is_cpp_identifier(left) && !code.is_type(at - 1) && !is_among(left, " const return "));
 }
 
-bool ends_value(const CodeOutline& code, std::size_t at) {
-  return is_cpp_identifier(code.word(at)) || is_among(code.word(at), " ) ] ");
+// As in `view % config.n`, which the symbolic types follow.
+bool names_n(const CodeOutline& code, std::size_t at) {
+  while (is_among(code.word(at + 1), " . -> ")) at += 2;
+  return code.word(at) == "n";
 }
 
 bool is_lookup(const CodeOutline& code, std::size_t at) {
@@ -48,7 +50,9 @@ bool is_lookup(const CodeOutline& code, std::size_t at) {
   if (is_among(word, " at test ") && code.word(at - 1) == ".") return varies(at + 2) && may_be_table(code, at - 2);
   // These cut an index out of a wide integer, wherever its table is.
   if (word == ">" && code.word(at + 1) == ">") return !closes_templates(code, at + 1);
-  if (word == "%" || word == "&") return is_constant(code, at + 1) && ends_value(code, at - 1);
+  if (word == "%" || word == "%=") return !names_n(code, at + 1);
+  if (word == "&") return is_binary_and(code, at);
+  if (word == "&=" || (word == ">=" && code.word(at - 1) == ">")) return true;
   return word == "<<" && varies(at + 1);
 }
 

@@ -89,6 +89,7 @@ UNSAFE_WAYS = {
     "in_classes": claims_to_leader(2),
     "in_clamp": claims_to_leader(2),
     "by_remainder": claims_to_leader(4),
+    "flag_below_bound": claims_to_leader(4096),
     "in_monitor": claims_to_each([0, 77]),
     "counts_in_monitor": claims_to_each(range(4)),
     "counts_slots": claims_to_leader(*range(7)),
@@ -193,7 +194,7 @@ class Cpp(Case):
         self.parley(1, f"test flaw.scenario --source '{source}'", "violated")
 
     def test_no_flaw_is_proved_that_needs_other_integers(self):
-        sample = ["after_own_message", "in_table", "in_classes", "in_clamp", "by_remainder", "in_text", "fills_table", "fills_table_on_repeat", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
+        sample = ["after_own_message", "in_table", "in_classes", "in_clamp", "by_remainder", "flag_below_bound", "in_text", "fills_table", "fills_table_on_repeat", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
         for way in small_or_whole(sample, UNSAFE_WAYS | STUCK_WAYS):
             with self.subTest(way):
                 name = "progress" if way in STUCK_WAYS else "safety"

@@ -89,12 +89,13 @@ void handle(const Config& config, State& state, Value value) { )" +
        {"kKinds[value];", "ns::kFlags[value & 7];", "kKinds.at(value);", "config.weights[value];",
         "(kMask >> value) & 1;", "(1U << value) & kMask;", "\"ab\"[value % 2];", "std::array{1, 2}[value];",
         "table()[value];", "x = state.enabled >> value;", "*std::next(first, value % 8);", "f(value & kMask);",
+        "f(kOther & value);", "f(value & (kA | kB));", "value &= ~config.flag;", "value >>= 4;",
         "f(value % state.kept.size());", "const Kind* kinds = g(); kinds[value];", "int own[2] = {1, 2}; own[value];"})
     EXPECT_TRUE(looks_up(code)) << code;
-  for (const char* code :
-       {"", "state.votes[value].insert(1);", "state.kept.at(value);", "kKinds[1];", "x = 1 << 4;",
-        "x = value % config.n;", "const Config& other = config;", "std::is_same_v<std::decay_t<decltype(x)>, A<B<2>>>;",
-        "const auto [a, b] = f([&] {});", "if (x) [[likely]] {}", "auto& s = state.kept; s[value];"})
+  for (const char* code : {"", "state.votes[value].insert(1);", "state.kept.at(value);", "kKinds[1];", "x = 1 << 4;",
+                           "x = value % config.n;", "State& other = state;", "std::string& s = f(&state);",
+                           "const auto& x = y;", "std::is_same_v<std::decay_t<decltype(x)>, A<B<2>>>;",
+                           "const auto [a, b] = f([&] {});", "if (x) [[likely]] {}", "auto& s = state.kept; s[value];"})
     EXPECT_FALSE(looks_up(code)) << code;
 }
 

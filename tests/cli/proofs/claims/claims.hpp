@@ -34,6 +34,7 @@ enum class Way : std::uint8_t {
   kInClasses,
   kInClamp,
   kByRemainder,
+  kFlagBelowBound,
   kOverflows,
   kTurnsNegative,
   kAsIndex,
@@ -279,6 +280,7 @@ struct Protocol {
       case Way::kInClasses: return index < 5 && kOneInTheMiddle[index];
       case Way::kInClamp: return kOneInTheMiddle[index < 2 ? index : 2];
       case Way::kByRemainder: return kOnlyFifth[index % 8];
+      case Way::kFlagBelowBound: return value <= 1'000'000 && (value | 0x1000U) == value;
       case Way::kFillsTable: return !finds_room(state, value);
       case Way::kEvicts: return is_forgotten(state, value);
       case Way::kFillsTableOnRepeat: return std::exchange(state.kept, value) == value && !finds_room(state, value);
