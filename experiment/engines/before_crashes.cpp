@@ -6,6 +6,7 @@
 
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/recorded_crash.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/modules/module.hpp"
@@ -144,11 +145,13 @@ EndsOfTrust first_restarts(const Experiment& experiment, const world::Trace& tra
   if (!hears_until_restart(facts_in(experiment))) return restarts;
   for (const auto& [end, process] : crashed) {
     if (experiment.faults.churned.contains(ProcessId{process})) continue;
-    for (std::size_t at = end; at < trace.steps.size(); ++at) {
-      if (trace.steps[at].process != process || trace.steps[at].kind != world::EventKind::kRestart) continue;
-      restarts.emplace(at, process);
-      break;
-    }
+    const auto is_restart = [&](const world::TraceStep& step) {
+      return step.process == process && step.kind == world::EventKind::kRestart;
+    };
+    const auto restart = std::ranges::find_if(trace.steps | std::views::drop(end), is_restart);
+    // A planned restart hides the process even if the run ends before it.
+    if (restart != trace.steps.end() || std::ranges::contains(trace.faulty, process))
+      restarts.emplace(restart - trace.steps.begin(), process);
   }
   return restarts;
 }
@@ -286,10 +289,7 @@ void cut_before(const Experiment& experiment, const faults::FaultPlan& plan, con
   });
   std::erase_if(trace.faulty, [&](std::uint32_t id) { return correct.contains(ProcessId{id}); });
   trace.experiment["faults"]["crashes"] = faults::write_fault_plan(plan).at("crashes");
-  if (!experiment.churn || trace.experiment.at("churn").erase("share") == 0) return;
-  // A share is taken of the processes without a planned fault, which are now more.
-  nlohmann::json& churned = trace.experiment["churn"]["processes"] = nlohmann::json::array();
-  experiment.churn->processes.for_each([&](ProcessId id) { churned.push_back(id.value); });
+  spell_out_churn(experiment, trace.experiment);
 }
 
 }  // namespace parley::cli

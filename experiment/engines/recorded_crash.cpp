@@ -14,6 +14,7 @@ namespace {
 // still show when the process joined.
 nlohmann::json with_crash(const Experiment& experiment, const faults::CrashFault& crash) {
   nlohmann::json document = experiment.document;
+  spell_out_churn(experiment, document);
   nlohmann::json& crashes = document["faults"]["crashes"];
   nlohmann::json added{{"process", crash.process.value}, {"at_tick", crash.at_tick.count}};
   if (crash.restart_at_tick) added["restart_at_tick"] = crash.restart_at_tick->count;
@@ -35,6 +36,12 @@ nlohmann::json with_crash(const Experiment& experiment, const faults::CrashFault
 }
 
 }  // namespace
+
+void spell_out_churn(const Experiment& experiment, nlohmann::json& document) {
+  if (!experiment.churn || document.at("churn").erase("share") == 0) return;
+  nlohmann::json& churned = document["churn"]["processes"] = nlohmann::json::array();
+  experiment.churn->processes.for_each([&](ProcessId id) { churned.push_back(id.value); });
+}
 
 void record_crash(const faults::CrashFault& crash, const std::filesystem::path& file, world::Trace& trace) {
   using Running = faults::Mixed<Erased>;

@@ -10,4 +10,7 @@ namespace parley::cli {
 // plan can have this crash, for example of a Byzantine process. `file` is that of the experiment.
 void record_crash(const faults::CrashFault& crash, const std::filesystem::path& file, world::Trace& trace);
 
+// Before the crashes in a document of this experiment change: a share of churn is taken of the processes without any.
+void spell_out_churn(const Experiment& experiment, nlohmann::json& document);
+
 }  // namespace parley::cli
