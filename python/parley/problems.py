@@ -216,6 +216,8 @@ class LeaderElection(Monitor):
     has_changed: bool
 
     def observe(self, who: Id, leader: Id | None) -> None:
+        if who not in self.correct:  # with durable state, faulty processes are observed too
+            return
         self.has_changed |= not self.is_replaced and self.known.get(who) not in (None, leader)
         self.known[who] = leader
 

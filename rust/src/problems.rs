@@ -20,6 +20,7 @@ crate::data! {
     /// A process emits the leader that it has learned, which may be itself, or `None` if it is in doubt.
     pub struct Election {
         is_replaced: bool,
+        correct: BTreeSet<Id>,
         servers: BTreeSet<Id>,
         known: BTreeMap<Id, Id>,
         has_changed: bool,
@@ -50,13 +51,17 @@ impl<Config: Data + Leaders> Monitor<Config> for Election {
     type Output = Option<Id>;
     const PROBLEM: &'static str = "LeaderElection";
 
-    fn start(config: &Config, mut servers: BTreeSet<Id>) -> Self {
+    fn start(config: &Config, correct: BTreeSet<Id>) -> Self {
         let n: u32 = wire::load(&encode(config));
-        servers.retain(|id| id.0 < n);
-        Self { is_replaced: config.are_replaced(), servers, known: BTreeMap::new(), has_changed: false }
+        let servers = correct.iter().copied().filter(|id| id.0 < n).collect();
+        Self { is_replaced: config.are_replaced(), correct, servers, known: BTreeMap::new(), has_changed: false }
     }
 
     fn observe(&mut self, who: Id, leader: Option<Id>) {
+        // With durable state, faulty processes are observed too.
+        if !self.correct.contains(&who) {
+            return;
+        }
         let differs = self.known.iter().any(|(other, known)| leader.map_or(*other == who, |new| new != *known));
         self.has_changed |= differs && !self.is_replaced;
         self.known.remove(&who);

@@ -42,6 +42,8 @@ struct LeaderElection {
   PropertySet violations;
 
   void observe(ProcessId who, const LeaderLearned& output) {
+    // With durable state, faulty processes are observed too. A monitor that was not told who is correct trusts all.
+    if (!correct.empty() && !correct.contains(who)) return;
     const bool differs = leader && output.leader && *leader != *output.leader;
     if (!is_replaced && (known[who] || differs)) violations.insert(kAgreement);
     known[who] = output.leader;

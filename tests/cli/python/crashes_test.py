@@ -260,6 +260,20 @@ class Crashes(Case):
         real = {"verb": "up --time-limit 3", "trace": "before-crash", "deploy": {"tick_ms": 10}}
         self.scripted(1, [(0, 2, 1), (1, 110, 2)], crashes, True, **real)
         self.scripted(0, [(0, 2, 1), (1, 240, 2)], crashes, True, **real)
+        self.scripted(1, [(0, 2, 1), (1, 110, 2)], [crashes[0] | {"restart_at_tick": 9000}], True, **real)
+
+    def test_an_election_with_durable_state_ignores_a_faulty_leader(self):
+        mute = {"byzantine": [{"process": 1, "strategies": [{"type": "mute"}]}]}
+        self.write("elected.py", ELECTED.replace("self.emit(0)", "self.emit(int(self.id == 1))").replace("= LeaderElection", "= LeaderElection\n    term: Durable[int]"))
+        self.check(0, "elected", [], faults=mute)
+        self.check(1, "elected", [])
+
+    def test_a_kill_leaves_a_share_of_churn_as_it_was(self):
+        self.write("restarted.py", RESTARTED.replace("Ping() if self.id else Leads()", "Leads() if self.id == 1 else Ping()"))
+        deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 100}]}
+        self.check(0, "restarted", [], "up --time-limit 1", deploy=deploy, churn={"share": 0.5, "lifetime": 9000}, properties=["once"])
+        with open(self.folder / "out/up.trace.jsonl") as trace:
+            self.assertFalse(json.loads(trace.readline())["experiment"].get("faults", {}).get("crashes"))
 
     def test_a_commit_may_rest_on_the_vote_of_a_process_that_has_restarted(self):
         self.write("commit.py", COMMIT)

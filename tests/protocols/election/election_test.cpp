@@ -3,6 +3,7 @@
 #include <cmath>
 #include <gtest/gtest.h>
 
+#include "protocols/core/problems/leader_election.hpp"
 #include "tests/cli/carry_out.hpp"
 
 namespace parley::cli {
@@ -25,6 +26,16 @@ void expect_all_hold(Verb verb, const std::string& example, const Settings& sett
 
 void expect_two_leaders(Verb verb, const std::string& example, const Settings& settings) {
   EXPECT_EQ(verdict_on(carry_out(verb, example, settings)[0], "one_leader"), Verdict::kViolated) << example;
+}
+
+TEST(LeaderElectionMonitor, AFaultyLeaderIsIgnored) {
+  for (const std::uint32_t correct : {2U, 3U}) {
+    problems::LeaderElection monitor;
+    monitor.correct = ProcessSet::first(correct);
+    monitor.known = PerProcess<std::optional<std::uint64_t>>(3);
+    for (const std::uint32_t who : {2U, 0U}) monitor.observe(ProcessId{who}, {who, true});
+    EXPECT_EQ(monitor.broken().contains(problems::LeaderElection::kOneLeader), correct == 3);
+  }
 }
 
 TEST(RingElection, HoldsInEveryOrderOfNamesAndMessages) {

@@ -16,11 +16,21 @@ func serversAmong(correct []ID, config any) (servers []ID) {
 	return servers
 }
 
+func isAmong(who ID, ids []ID) bool {
+	for _, id := range ids {
+		if id == who {
+			return true
+		}
+	}
+	return false
+}
+
 // Elected is the output that Election checks: the leader that a process has learned, or nil if it is in doubt.
 type Elected struct{ Leader *ID }
 
 type electionState struct {
-	Servers    []ID // that are correct
+	Correct    []ID
+	Servers    []ID // among those
 	Known      map[ID]ID
 	HasChanged bool
 }
@@ -38,9 +48,12 @@ func Election[Config any](isReplaced bool) Monitor[Config] {
 	// Parley reads the leader from the same output in every language.
 	As(func(e Elected) *ID { return e.Leader }, func(leader *ID) (Elected, bool) { return Elected{leader}, true })
 	start := func(config Config, correct []ID) electionState {
-		return electionState{Servers: serversAmong(correct, config)}
+		return electionState{Correct: correct, Servers: serversAmong(correct, config)}
 	}
 	observe := func(e *electionState, who ID, output Elected) {
+		if !isAmong(who, e.Correct) { // with durable state, faulty processes are observed too
+			return
+		}
 		for other, leader := range e.Known {
 			differs := output.Leader == nil && other == who || output.Leader != nil && *output.Leader != leader
 			e.HasChanged = e.HasChanged || !isReplaced && differs
