@@ -4,6 +4,7 @@
 #include "experiment/modules/build_cache.hpp"
 #include "targets/compiled/enum_definitions.hpp"
 #include "targets/compiled/source_folder.hpp"
+#include "targets/protocol/proofs/lookups.hpp"
 #include "targets/protocol/proofs/unseen_access.hpp"
 #include "targets/source/python_folder.hpp"
 #include "tests/fuzz/fuzz.hpp"
@@ -34,6 +35,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                     "a class and its bases are words of the text");
   if (const auto found = parley::cli::unseen_access_in_code(text))
     parley::check(text.find(found->place.file) != std::string::npos, "a place is in a file that the text names");
+  parley::check(!parley::cli::has_lookups(text) || text.find_first_of("[(<>%&.") != std::string::npos,
+                "a lookup has an operator");
   if (const auto found = parley::cli::unseen_access_in_symbols(text))
     parley::check(text.find(found->word) != std::string::npos, "a symbol is part of the text");
   return 0;
