@@ -86,6 +86,8 @@ class ConsistentBroadcast(Monitor, Generic[V]):
     has_repeated: bool
 
     def observe(self, who: Id, value: V) -> None:
+        if who not in self.correct:  # with durable state, faulty processes are observed too
+            return
         self.has_repeated |= who in self.receivers
         self.receivers.add(who)
         self.deliveries.add(value)

@@ -12,6 +12,7 @@
 
 #include "protocols/core/ids.hpp"
 #include "protocols/core/problems/consensus.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::problems {
@@ -39,6 +40,7 @@ struct ApproximateConsensus {
   PropertySet violations;
 
   void observe(ProcessId who, const ValueDecided& output) {
+    if (!is_judged(correct, who)) return;
     const std::uint64_t value = output.value;
     if (!decided.insert(who)) violations.insert(kAgreement);
     if (value < least_input || value > greatest_input) violations.insert(kValidity);

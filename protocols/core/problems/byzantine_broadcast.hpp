@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/problems/reliable_broadcast.hpp"
 #include "protocols/core/property.hpp"
 
@@ -33,6 +34,7 @@ struct ByzantineBroadcast {
   PropertySet violations;
 
   void observe(ProcessId who, const BroadcastDelivered& output) {
+    if (!is_judged(correct, who)) return;
     if (!delivered.insert(who)) violations.insert(kIntegrity);
     if (sent && *sent != output.value) violations.insert(kIntegrity);
     if (value && *value != output.value) violations.insert(kAgreement);

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::problems {
@@ -38,6 +39,7 @@ struct CycleColouring {
   PropertySet violations;
 
   void observe(ProcessId who, const ColourTaken& output) {
+    if (!is_judged(correct, who)) return;
     if (taken[who]) return;
     taken[who] = output.colour;
     ++done;
@@ -49,7 +51,7 @@ struct CycleColouring {
 
   PropertySet broken() const { return violations; }
   PropertySet witnessed() const { return done > 0 ? PropertySet::of(kColour) : PropertySet{}; }
-  PropertySet unfulfilled() const {  // none but correct processes are observed
+  PropertySet unfulfilled() const {
     return done < correct.size() ? PropertySet::of(kTermination) : PropertySet{};
   }
 

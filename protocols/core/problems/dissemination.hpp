@@ -12,6 +12,7 @@
 
 #include "protocols/core/crypto.hpp"
 #include "protocols/core/ids.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::problems {
@@ -61,6 +62,7 @@ struct Dissemination {
   PropertySet violations;
 
   void observe(ProcessId who, const ChunkTaken& output) {
+    if (!is_judged(correct, who)) return;
     const Chunk& chunk = chunks[output.place];
     if (chunk.digest != output.digest || chunk.owner == who || !holders[output.place].insert(who))
       violations.insert(kIntegrity);
@@ -82,7 +84,7 @@ struct Dissemination {
 
   PropertySet broken() const { return violations; }
   PropertySet witnessed() const { return all > 0 ? PropertySet::of(kSpread) : PropertySet{}; }
-  PropertySet unfulfilled() const {  // none but correct processes are observed
+  PropertySet unfulfilled() const {
     return complete < correct.size() ? PropertySet::of(kCompleteness) : PropertySet{};
   }
 

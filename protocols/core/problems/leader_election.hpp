@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::problems {
@@ -42,8 +43,7 @@ struct LeaderElection {
   PropertySet violations;
 
   void observe(ProcessId who, const LeaderLearned& output) {
-    // With durable state, faulty processes are observed too. A monitor that was not told who is correct trusts all.
-    if (!correct.empty() && !correct.contains(who)) return;
+    if (!is_judged(correct, who)) return;
     const bool differs = leader && output.leader && *leader != *output.leader;
     if (!is_replaced && (known[who] || differs)) violations.insert(kAgreement);
     known[who] = output.leader;

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::problems {
@@ -40,6 +41,7 @@ struct LocalProof {
   PropertySet violations;
 
   void observe(ProcessId who, const ProofJudged& output) {
+    if (!is_judged(correct, who)) return;
     judged.insert(who);
     if (output.accepts) return;
     rejecting.insert(who);

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::problems {
@@ -37,6 +38,7 @@ struct ReliableBroadcast {
   PropertySet violations;
 
   void observe(ProcessId who, const BroadcastDelivered& output) {
+    if (!is_judged(correct, who)) return;
     if (!delivered.insert(who)) violations.insert(kIntegrity);
     if (sent && *sent != output.value) violations.insert(kIntegrity);
     if (value && *value != output.value) violations.insert(kAgreement);

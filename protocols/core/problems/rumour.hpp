@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/problems/judged.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::problems {
@@ -38,6 +39,7 @@ struct Rumour {
   PropertySet violations;
 
   void observe(ProcessId who, const RumourLearned& output) {
+    if (!is_judged(correct, who)) return;
     if (!learned.insert(who)) violations.insert(kIntegrity);
     if (said && *said != output.value) violations.insert(kIntegrity);
     has_spread = has_spread || who != source;
@@ -49,7 +51,6 @@ struct Rumour {
 
   PropertySet broken() const { return violations; }
   PropertySet witnessed() const { return has_spread ? PropertySet::of(kSpreads) : PropertySet{}; }
-  // All that are correct have learned: only they are observed.
   PropertySet unfulfilled() const {
     return said && learned.size() < correct.size() ? PropertySet::of(kCoverage) : PropertySet{};
   }

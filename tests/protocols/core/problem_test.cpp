@@ -58,5 +58,21 @@ TEST(ReliableBroadcast, ForgedForACorrectSender) {
   EXPECT_TRUE(value.broken().contains(ReliableBroadcast::kIntegrity));
 }
 
+TEST(ReliableBroadcast, AFaultyProcessNeitherBreaksNorFulfilsAnything) {
+  ReliableBroadcast value = monitor(7);
+  for (const std::uint32_t id : {0U, 1U, 1U, 2U}) value.observe(ProcessId{id}, {id == 1 ? 8U : 7U});
+  EXPECT_TRUE(value.broken().empty());
+  EXPECT_TRUE(value.unfulfilled().contains(ReliableBroadcast::kTotality));
+  value.observe(ProcessId{3}, {7});
+  EXPECT_TRUE(value.unfulfilled().empty());
+}
+
+TEST(ReliableBroadcast, AllAreJudgedIfNobodyIsNamedCorrect) {
+  ReliableBroadcast value;
+  value.observe(ProcessId{2}, {9});
+  value.observe(ProcessId{3}, {8});
+  EXPECT_EQ(value.broken(), PropertySet::of(ReliableBroadcast::kAgreement));
+}
+
 }  // namespace
 }  // namespace parley::problems
