@@ -110,6 +110,12 @@ class Shipped(PlantedKinds):
                 violated |= {name for name, verdict in verdicts.items() if verdict == "violated"}
         self.assertLessEqual({"one_leader", "agreement", "conservation", "no_honest_loss"}, violated)
 
+    def test_an_election_with_durable_state_ignores_a_faulty_leader(self):
+        given = {"kind": "scripted", "script": [[0, 1, 0], [1, 1, 1], [2, 1, 0]]}
+        options = {"program": "durable_election", "verb": "simulate --runs 1", "t": 1, "parameters": given}
+        self.run_kind(0, "", faults={"byzantine": [{"process": 1, "strategies": [{"type": "mute"}]}]}, **options)
+        self.run_kind(1, "", **options)
+
     def test_elections_and_payments_are_timed(self):
         for program, script, count in (("election", "010 110 210", 1), ("channel", "021 131 021 131 2404", 2)):
             given = {"kind": "scripted", "script": [list(map(int, word)) for word in script.split()]}

@@ -86,6 +86,8 @@ func main() {
 		p.Monitor = kit.ConvergingLog[uint64](func(Config) uint64 { return 1 })
 	case "election":
 		p.Monitor = kit.Election[Config](false)
+	case "durable_election":
+		p.Monitor, p.Durable = kit.Election[Config](false), Grant{}
 	case "replaced":
 		p.Monitor = kit.Election[Config](true)
 	case "channel":

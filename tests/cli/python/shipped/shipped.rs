@@ -219,18 +219,18 @@ impl Node for Tasks {
 }
 
 /// The twin of SCRIPTED in shipped_test.py.
-struct Scripted<M>(PhantomData<M>);
+struct Scripted<M, D = ()>(PhantomData<(M, D)>);
 
-impl<M: Monitor<Config>> Node for Scripted<M> {
+impl<M: Monitor<Config>, D: parley::Data + 'static> Node for Scripted<M, D> {
     const NAME: &'static str = "shipped";
     type Config = Config;
     type Message = Message;
     type Timer = ();
-    type Durable = ();
+    type Durable = D;
     type View = View;
     type Monitor = M;
 
-    fn start(context: Context<Self>, config: Config, _: ()) -> Self {
+    fn start(context: Context<Self>, config: Config, _: D) -> Self {
         for line in config.script.iter().filter(|line| line[0] == context.id().0.into()) {
             let output = match line[1] {
                 0 | 1 => encode(&(line[1] == 1).then_some(Id(line[2] as u32))),
@@ -254,6 +254,7 @@ impl<M: Monitor<Config>> Node for Scripted<M> {
 fn main() {
     match std::env::args().next().unwrap().rsplit('/').next().unwrap() {
         "election" | "replaced" => parley::serve::<Scripted<Election>>(),
+        "durable_election" => parley::serve::<Scripted<Election, u64>>(),
         "converging" => parley::serve::<Scripted<ConvergingLog<u64>>>(),
         "channel" => parley::serve::<Scripted<Channel>>(),
         _ => parley::serve::<Tasks>(),
