@@ -10,6 +10,15 @@
 namespace parley::cli {
 namespace {
 
+// The crashes of one process must not overlap. The plan only has to say who is faulty, so a crash for good goes behind
+// all planned ones, even if those never came.
+faults::CrashFault fitted(faults::CrashFault crash, const faults::FaultPlan& plan) {
+  for (const faults::CrashFault& planned : plan.crashes)
+    if (planned.process == crash.process && planned.restart_at_tick && !crash.restart_at_tick)
+      crash.at_tick = std::max(crash.at_tick, Ticks{planned.restart_at_tick->count + 1});
+  return crash;
+}
+
 // A plan can name neither a process that joins late nor a client that the parameters do not count. The trace's steps
 // still show when the process joined.
 nlohmann::json with_crash(const Experiment& experiment, const faults::CrashFault& crash) {
@@ -45,14 +54,15 @@ void spell_out_churn(const Experiment& experiment, nlohmann::json& document) {
 
 void record_crash(const faults::CrashFault& crash, const std::filesystem::path& file, world::Trace& trace) {
   using Running = faults::Mixed<Erased>;
-  nlohmann::json document = with_crash(parse_experiment(trace.experiment, file), crash);
+  const Experiment before = parse_experiment(trace.experiment, file);
+  nlohmann::json document = with_crash(before, fitted(crash, before.faults));
   try {
     Experiment planned = parse_experiment(document, file);
     find_protocol(planned).validate(planned);
     const ProcessSet observed = Running::correct(Running::Config(honest_config<Erased>(planned), planned.faults));
     if (!observed.contains(crash.process) && std::ranges::count(trace.faulty, crash.process.value) == 0)
       trace.faulty.push_back(crash.process.value);
-  } catch (const InputError&) {
+  } catch (const InputError&) {  // it is faulty already
     return;
   }
   trace.experiment = std::move(document);

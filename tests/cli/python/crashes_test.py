@@ -268,6 +268,20 @@ class Crashes(Case):
         self.check(0, "elected", [], faults=mute)
         self.check(1, "elected", [])
 
+    def test_a_broadcast_with_durable_state_ignores_a_faulty_delivery(self):
+        fields = "= ReliableBroadcast\n    term: Durable[int]\n    sender: Parameter[Id] = 0\n    value: Parameter[int] = 0"
+        self.write("elected.py", ELECTED.replace("self.emit(0)", "self.emit(int(self.id == 1))").replace("= LeaderElection", fields).replace("LeaderElection", "ReliableBroadcast"))
+        self.check(0, "elected", [], faults={"byzantine": [{"process": 1, "strategies": [{"type": "mute"}]}]})
+        self.check(0, "elected", [{"process": 1, "at_tick": 2}])
+        self.check(1, "elected", [{"process": 1, "at_tick": 9}])
+
+    def test_a_final_kill_is_recorded_beside_a_planned_crash_that_never_comes(self):
+        self.write("restarted.py", RESTARTED.replace("has_lead: bool", "has_lead: bool\n    term: Durable[int]"))
+        deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 100}]}
+        self.check(3, "restarted", [{"process": 0, "at_tick": 500, "restart_at_tick": 520}], "up --time-limit 1", deploy=deploy, properties=["once"])
+        with open(self.folder / "out/up.trace.jsonl") as trace:
+            self.assertEqual(json.loads(trace.readline())["experiment"]["faults"]["crashes"][1:], [{"process": 0, "at_tick": 521}])
+
     def test_a_kill_leaves_a_share_of_churn_as_it_was(self):
         self.write("restarted.py", RESTARTED.replace("Ping() if self.id else Leads()", "Leads() if self.id == 1 else Ping()"))
         deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 100}]}
