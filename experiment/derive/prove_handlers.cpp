@@ -272,10 +272,11 @@ class HandlerProver {
     if (suspect && spec.verdict != Verdict::kHolds) {
       const Size size = size_of(*suspect);
       if (!is_about_following || !is_violated(result_, spec.spec)) suspect_sizes_.insert(size);
-      doubt = fmt::format(
-          "the automaton {} at n = {}, t = {}, but no such run of the code was found; try attack or "
-          "explore at that size",
-          made.histories ? "may fail" : "fails", size.n, size.t);
+      doubt =
+          fmt::format("the automaton {} at n = {}, t = {}, {}", made.histories ? "may fail" : "fails", size.n, size.t,
+                      size.n > kLargestRun || runs_.accepts(size)
+                          ? "but no such run of the code was found; try attack or explore at that size"
+                          : "a size that the protocol refuses but that a proof must cover");
     }
     if (is_about_following) return;
     PropertyVerdict& verdict = verdict_on(spec.spec, result_);

@@ -32,6 +32,14 @@ nlohmann::json RealRuns::document_at(const Size& size) const {
   return document;
 }
 
+std::optional<Experiment> RealRuns::instance_of(nlohmann::json document) const try {
+  Experiment instance = parse_experiment(std::move(document), experiment_.file);
+  find_protocol(instance).validate(instance);
+  return instance;
+} catch (const InputError&) {
+  return std::nullopt;
+}
+
 std::optional<VerbResult> RealRuns::play(const std::string& property, const derive::ModelRun& run) const try {
   const Size size = size_of(run);
   if (size.n > kLargestRun || options_.is_over()) return std::nullopt;
@@ -59,13 +67,8 @@ std::optional<VerbResult> RealRuns::attack(const Size& size, const std::vector<s
   nlohmann::json document = document_at(size);
   document["properties"] = properties;
   document["attack"]["pin"] = nlohmann::json::array({"all"});
-  std::optional<Experiment> instance;
-  try {
-    instance = parse_experiment(std::move(document), experiment_.file);
-    find_protocol(*instance).validate(*instance);
-  } catch (const InputError&) {  // the protocol may refuse this size
-    return std::nullopt;
-  }
+  const std::optional<Experiment> instance = instance_of(std::move(document));
+  if (!instance) return std::nullopt;
   VerbOptions brief = verb_;
   brief.runs = runs;
   brief.effort.reset();

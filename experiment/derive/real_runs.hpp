@@ -30,8 +30,11 @@ class RealRuns {
   std::optional<VerbResult> play(const std::string& property, const derive::ModelRun& run) const;
   std::optional<VerbResult> attack(const Size& size, const std::vector<std::string>& properties,
                                    std::uint64_t runs) const;
+  bool accepts(const Size& size) const { return instance_of(document_at(size)).has_value(); }
 
  private:
+  // None if the protocol refuses its size.
+  std::optional<Experiment> instance_of(nlohmann::json document) const;
   nlohmann::json document_at(const Size& size) const;
 
   derive::Steps& steps_;
