@@ -47,7 +47,10 @@ CodeOutline::CodeOutline(std::span<const PlacedToken> tokens) {
     if (word(at) == "(") note_function(at - 1, at, at > end_of_block && word(at - 2) != "::");
     if (word(at) == "[" && word(at - 1) == "=") note_function(at - 2, arguments_of(partner(at)), false);
     if (symbolic_types_.contains(word(at))) note_symbolic_names(at);
+    if (map_types_.contains(word(at)) || (maps_.contains(word(at)) && word(at + 1) == ";")) note_map(at);
   }
+  spread(key_adders_, &CodeOutline::adds_key);
+  spread(key_seers_, &CodeOutline::sees_keys);
   for (std::size_t known = SIZE_MAX; std::exchange(known, writers_.size()) != writers_.size();)
     for (const Function& function : functions_)
       if (!writers_.contains(word(function.name)) && may_write(function)) writers_.insert(word(function.name));
@@ -75,6 +78,41 @@ void CodeOutline::note_symbolic_names(std::size_t type) {
   if (word(type - 1) == "=" && word(type - 3) == "using") symbolic_types_.insert(word(type - 2));
   for (std::size_t at = type; at < tokens_.size() && !is_among(word(at), " ; ( ) { "); ++at)
     if (is_name(word(at)) && (at == type || is_among(word(at + 1), " = ; , ( ) { : "))) symbolic_.insert(word(at));
+}
+
+// `at` names a type of map, or a map at the end of a statement. That may give either a second name.
+void CodeOutline::note_map(std::size_t at) {
+  std::size_t first = at;
+  while (first > 0 && !is_among(word(first - 1), " ; { } ")) --first;
+  if (word(first) == "using") map_types_.insert(word(first + 1));
+  if (word(first) == "const") ++first;
+  if (word(first) == "auto" && word(first + 1) == "&" && word(at + 1) == ";") maps_.insert(word(first + 2));
+  for (int depth = 0; ++at < tokens_.size() && !is_among(word(at), " ; ( ) { ");) {
+    depth += (word(at) == "<" ? 1 : 0) - (word(at) == ">" ? 1 : 0);
+    if (depth > 0 || !is_name(word(at)) || !is_among(word(at + 1), " = ; , ) { ")) continue;
+    maps_.insert(word(at));
+    if (word(at + 1) == "," && is_among(word(at + 3), " , ; ")) continue;  // a further field, and no parameter
+    return;
+  }
+}
+
+void CodeOutline::spread(std::set<std::string_view>& names, bool (CodeOutline::*test)(std::size_t) const) {
+  for (std::size_t known = SIZE_MAX; std::exchange(known, names.size()) != names.size();)
+    for (const Function& function : functions_)
+      for (std::size_t at = function.body; at < partner(function.body) && !names.contains(word(function.name)); ++at)
+        if ((this->*test)(at)) names.insert(word(function.name));
+}
+
+bool CodeOutline::calls(const std::set<std::string_view>& names, std::size_t at) const {
+  return names.contains(word(at)) && word(arguments_of(at)) == "(";
+}
+
+bool CodeOutline::adds_key(std::size_t at) const {
+  return (maps_.contains(word(at)) && word(at + 1) == "[") || calls(key_adders_, at);
+}
+
+bool CodeOutline::sees_keys(std::size_t at) const {
+  return (maps_.contains(word(at)) && word(at + 1) != "[") || calls(key_seers_, at);
 }
 
 void CodeOutline::note_function(std::size_t name, std::size_t parameters, bool is_free) {
@@ -150,7 +188,7 @@ bool CodeOutline::calls_object(std::size_t at) const {
 bool CodeOutline::writes(std::size_t at) const {
   const std::string_view name = word(at);
   if (calls_object(at)) return true;
-  if ((writers_.contains(name) || is_among(name, kLibraryWriters)) && word(arguments_of(at)) == "(") return true;
+  if (calls(writers_, at) || (is_among(name, kLibraryWriters) && word(arguments_of(at)) == "(")) return true;
   const bool counts = name == "++" || name == "--";
   if (!counts && !is_among(name, kAssignments)) return false;
   const std::size_t target = counts && is_name(word(at + 1)) ? at + 1 : at - 1;

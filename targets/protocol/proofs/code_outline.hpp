@@ -23,6 +23,10 @@ class CodeOutline {
   bool writes(std::size_t at) const;
   // Whether it names something that a write elsewhere in its expression could change.
   bool reads(std::size_t at) const;
+  // Whether it names a map, or a called function that does, in a way that may add a key: with `[]`.
+  bool adds_key(std::size_t at) const;
+  // The same, in a way that may tell which keys there are.
+  bool sees_keys(std::size_t at) const;
   // Whether the value that it names or returns may be a count or an id.
   bool may_be_symbolic(std::size_t at) const;
   // Whether it names a constant, the Config, a variable of its own function's body, or a const range by itself.
@@ -49,6 +53,10 @@ class CodeOutline {
   void match_brackets();
   void note_function(std::size_t name, std::size_t parameters, bool is_free);
   void note_symbolic_names(std::size_t type);
+  void note_map(std::size_t at);
+  // Adds the names of all functions in whose bodies `test` holds for a token, until no more are found.
+  void spread(std::set<std::string_view>& names, bool (CodeOutline::*test)(std::size_t) const);
+  bool calls(const std::set<std::string_view>& names, std::size_t at) const;
   bool opens_namespace(std::size_t brace) const;
   bool has_open_parameter(const Function& function) const;
   bool may_write(const Function& function) const;
@@ -61,6 +69,10 @@ class CodeOutline {
   std::vector<std::size_t> partners_;
   std::vector<Function> functions_;
   std::set<std::string_view> writers_;
+  std::set<std::string_view> map_types_{"map", "unordered_map"};
+  std::set<std::string_view> maps_;
+  std::set<std::string_view> key_adders_;
+  std::set<std::string_view> key_seers_;
   std::set<std::string_view> symbolic_{"size", "count", "self"};
   std::set<std::string_view> symbolic_types_{"SymbolicCount", "SymbolicId", "auto"};
   std::set<std::string_view> constants_;  // with the types, and the functions that see only their parameters

@@ -16,11 +16,20 @@ struct Access {
   std::optional<std::size_t> write;
   bool reads = false;
   bool is_symbolic = false;
+  // Of a map. Two operands may both add keys, in either order.
+  std::optional<std::size_t> added_key = {};
+  bool sees_keys = false;
 
   void add(const Access& other) {
     if (!write) write = other.write;
     reads = reads || other.reads;
     is_symbolic = is_symbolic || other.is_symbolic;
+    if (!added_key) added_key = other.added_key;
+    sees_keys = sees_keys || other.sees_keys;
+  }
+  std::optional<std::size_t> write_seen_by(const Access& other) const {
+    if (write && other.reads) return write;
+    return other.sees_keys ? added_key : std::nullopt;
   }
 };
 
@@ -41,8 +50,7 @@ struct BracketLevel {
   std::optional<std::size_t> conflict() const {
     if (write_in_argument && has_count_as_argument) return write_in_argument;
     if (!left.is_symbolic && !operand.is_symbolic) return std::nullopt;
-    if (left.write && operand.reads) return left.write;
-    return left.reads ? operand.write : std::nullopt;
+    return left.write_seen_by(operand).or_else([&] { return operand.write_seen_by(left); });
   }
   void end_argument() {
     if (operand.write) write_in_argument = operand.write;
@@ -98,7 +106,9 @@ std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToke
       if (code.writes(at)) levels.back().whole.add({at});
       levels.back().end_expression();
     } else {
-      levels.back().add({code.writes(at) ? std::optional(at) : std::nullopt, code.reads(at), code.may_be_symbolic(at)});
+      const auto here_if = [at](bool is_so) { return is_so ? std::optional(at) : std::nullopt; };
+      levels.back().add({here_if(code.writes(at)), code.reads(at), code.may_be_symbolic(at), here_if(code.adds_key(at)),
+                         code.sees_keys(at)});
       at = code.arguments_of(at) - 1;
     }
   }

@@ -30,7 +30,10 @@ std::vector<PlacedToken> users_tokens(std::string_view text) {
 }
 
 bool is_among(std::string_view word, std::string_view words) {
-  return words.find(fmt::format(" {} ", word)) != std::string_view::npos;
+  if (word.empty()) return false;
+  for (std::size_t at = words.find(word); at != std::string_view::npos; at = words.find(word, at + 1))
+    if (at > 0 && words[at - 1] == ' ' && words.substr(at + word.size()).starts_with(' ')) return true;
+  return false;
 }
 
 }  // namespace parley::cli

@@ -77,6 +77,31 @@ TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
     EXPECT_FALSE(access_in_handler(code)) << code;
 }
 
+TEST(UnseenAccess, AnOperandMayNotAddAKeyThatAnotherSees) {
+  const auto is_refused = [](const std::string& statements) {
+    return access_in(R"(using ByValue = std::map<int, SymbolicSet>;
+struct State { std::map<int, SymbolicSet> echoes; ByValue readies{}; std::array<SymbolicSet, 2> bits; };
+SymbolicCount backers(State& state, int value) { return state.echoes[value].size(); }
+bool is_split(const State& state) { return state.echoes.size() > 1; }
+SymbolicCount lead(const Config& config, ByValue& votes, int value) { return votes[value].size() + config.t + value; }
+void handle(const Config& config, State& state, int value) {)" +
+                     statements + "}")
+        .has_value();
+  };
+  for (const char* code :
+       {"x = state.echoes[value].size() < state.echoes.size();", "x = state.readies.size() + state.readies[0].size();",
+        "x = backers(state, value) > (is_split(state) ? 1 : 2);",
+        "auto& heard = state.echoes; x = heard[value].size() < heard.size();"})
+    EXPECT_TRUE(is_refused(code)) << code;
+  for (const char* code :
+       {"x = state.echoes[value].size() >= config.n - config.t;", "x = backers(state, 0) + backers(state, 1);",
+        "x = state.echoes[0].size() + state.readies[1].size();", "x = state.bits[0].size() < state.bits.size();",
+        "x = state.echoes.size() == 1 && backers(state, 0) > config.t;",
+        "x = lead(config, state.readies, 0) > config.t;",
+        "auto& heard = state.echoes[value]; x = heard.size() > state.readies[value].size();"})
+    EXPECT_FALSE(is_refused(code)) << code;
+}
+
 TEST(Lookups, ConstantTablesAndMasksAreToldFromTallies) {
   const auto looks_up = [](const std::string& statement) {
     return has_lookups(R"(struct parley_users_code_begins;
