@@ -5,6 +5,7 @@
 #include <map>
 
 #include "deploy/simulated/loaded_simulation.hpp"
+#include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/kill_outputs.hpp"
 #include "net/sim/simulation.hpp"
@@ -24,7 +25,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
         nanos_per_part_(static_cast<double>(store.deploy.tick_ms)),
         armed_kills_(store.deploy.kills),
         is_durable_(config.honest.table().facts.has_durable),
-        trusted_(options.correct) {
+        trusted_(options.correct),
+        heard_until_restart_(hears_until_restart(config.honest.table().facts) ? options.correct : ProcessSet()) {
     for (const faults::CrashFault& crash : config.plan.crashes)
       if (!is_durable_ || !crash.restart_at_tick) trusted_.erase(crash.process);
     config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
@@ -39,6 +41,13 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   LoadedRun run() {
     LoadedRun result{.run = simulation_.run(*this)};
     result.surprises = surprises_;
+    for (const ProcessId id : crashed_) {
+      if (!is_up(id)) continue;
+      result.surprises.push_back({id, Ticks{1}, Ticks{2}});
+      // The monitor should not have heard this last moment. What the others break in it, they break again.
+      result.run.broken = {};
+      result.run.ending = sim::Ending::kFulfilled;
+    }
     result.kills = kills_;
     if (is_measured()) result.figures = figures();
     result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;
@@ -70,8 +79,10 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   void see_crash(ProcessId self, std::uint64_t now) final {
     const bool returns =
         is_killing_ ? is_planned(self, sim::Agenda::Kind::kRestart) : last_return_[self] > nanos_of(now);
+    const bool is_still_heard = heard_until_restart_.contains(self);  // its restart is a surprise of its own
+    if (is_still_heard) crashed_.push_back(self);
     if (trusted_.contains(self) && !(is_durable_ && returns))
-      surprises_.push_back({self, Ticks{1}, returns ? std::optional(Ticks{2}) : std::nullopt});
+      surprises_.push_back({self, Ticks{1}, returns && !is_still_heard ? std::optional(Ticks{2}) : std::nullopt});
     forget(self, nanos_of(now));
   }
 
@@ -89,7 +100,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   bool is_done() const final {
-    return (is_measured() && !awaits_properties()) || simulation_.steps() > most_steps_ || !surprises_.empty();
+    return (is_measured() && !awaits_properties()) || simulation_.steps() > most_steps_ || !surprises_.empty() ||
+           std::ranges::any_of(crashed_, [this](ProcessId id) { return is_up(id); });
   }
   const std::uint32_t& progress() const { return simulation_.progress(); }
 
@@ -120,6 +132,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     const sim::Processors& processors = simulation_.processors();
     return {processors.time_working(server), processors.time_syncing(server), simulation_.bytes_sent(server)};
   }
+
+  bool is_up(ProcessId id) const { return simulation_.local(id).up; }
 
   bool is_planned(ProcessId process, sim::Agenda::Kind kind) const {
     return std::ranges::any_of(planned_, [&](const auto& due) {
@@ -153,7 +167,9 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   std::vector<Kill> armed_kills_;
   std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
   bool is_durable_;
-  ProcessSet trusted_;                       // the monitor expects them never to crash, so the run ends if one does
+  ProcessSet trusted_;  // the monitor expects them never to crash, so the run ends if one does
+  ProcessSet heard_until_restart_;
+  std::vector<ProcessId> crashed_;           // among those
   std::map<ProcessId, double> last_return_;  // after churn or a planned crash
   bool is_killing_ = false;
   std::vector<TimedEvent> kills_;

@@ -220,12 +220,11 @@ PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan
 // The plan as the monitor is told it: the crashes that were `seen`, and the others only if it `expects_all`.
 faults::FaultPlan expected_faults(const Experiment& store, std::span<const faults::CrashFault> seen, bool expects_all) {
   faults::FaultPlan plan = store.faults;
-  if (!expects_all) {
-    std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) {
-      return std::ranges::count(seen, crash.process, &faults::CrashFault::process) == 0;
-    });
-    if (!has_durable_churn(store)) plan.churned = {};
-  }
+  const bool awaits_restarts = hears_until_restart(loaded_module(store.protocol).table->facts);
+  std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) {
+    return std::ranges::contains(seen, crash.process, &faults::CrashFault::process) ? awaits_restarts : !expects_all;
+  });
+  if (!expects_all && !has_durable_churn(store)) plan.churned = {};
   for (const faults::CrashFault& crash : seen) {
     const auto is_alike = [&](const faults::CrashFault& known) {
       return known.process == crash.process && known.restart_at_tick.has_value() == crash.restart_at_tick.has_value();
@@ -280,19 +279,23 @@ bool has_durable_churn(const Experiment& experiment) {
 }
 
 // A monitor may ignore a process that crashes (experiment/engines/before_crashes.hpp). So the run first trusts
-// everybody, and begins again whenever a trusted process crashes. Only its monitor differs each time.
+// everybody, and begins again whenever a trusted process crashes, or one restarts that is heard only until then.
+// Only its monitor differs each time.
 LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
   const bool judges_until_crashes = !plan.repeats_real_run;
   for (std::vector<faults::CrashFault> seen;;) {
-    const bool expects_all = !judges_until_crashes || seen.size() >= kJudgedCrashes;
+    ProcessSet crashed;
+    for (const faults::CrashFault& crash : seen) crashed.insert(crash.process);
+    const bool expects_all = !judges_until_crashes || crashed.size() >= kJudgedCrashes;
     const faults::FaultPlan expected = expected_faults(store, seen, expects_all);
     LoadedRun result = run_expecting(expected, store, plan, seed, stop);
     const bool is_whole = result.surprises.empty();
     if (!is_whole && (result.run.broken.bits & result.judged.bits) != 0) result.run.ending = sim::Ending::kViolation;
     if (is_whole || result.run.ending == sim::Ending::kViolation || stop) {
       const std::size_t churned = has_durable_churn(store) ? 0 : expected.churned.size();
-      if (judges_until_crashes && expects_all) result.crashed = expected.crashes.size() + churned;
+      for (const faults::CrashFault& crash : expected.crashes) crashed.insert(crash.process);
+      if (judges_until_crashes && expects_all) result.crashed = crashed.size() + churned;
       return result;
     }
     seen.insert(seen.end(), result.surprises.begin(), result.surprises.end());

@@ -16,7 +16,7 @@ struct LoadedRun {
   PropertySet sampled = {};                    // those that were checked at only some steps
   std::vector<std::string> missed_kills = {};  // their outputs
   std::vector<TimedEvent> kills = {};
-  // Crashes that the monitor did not expect, and that ended the run. Their ticks mean nothing.
+  // Crashes and restarts that the monitor did not expect, and that ended the run. Their ticks mean nothing.
   std::vector<faults::CrashFault> surprises = {};
   std::size_t crashed = 0;  // processes that the monitor had to expect, if it could not trust all in turn
   // Under load, of the server with the most.

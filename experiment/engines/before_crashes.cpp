@@ -20,10 +20,6 @@ bool makes_faulty(const faults::CrashFault& crash, bool has_durable) {
   return !crash.restart_at_tick || !has_durable;
 }
 
-bool hears_until_restart(const ProtocolFacts& facts) {
-  return facts.is_uniform && !facts.sees_restarted;
-}
-
 const ProtocolFacts& facts_in(const Experiment& experiment) {
   return loaded_module(experiment.protocol).table->facts;
 }
@@ -201,6 +197,9 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
   world::Scope scope;
   scope.limit("crash_strategy", std::ranges::any_of(experiment.faults.byzantine, faults::only_stops),
               "a server with the strategy crash never counts as correct");
+  const auto begins_late = [](const faults::ByzantineFault& fault) { return fault.from_tick.count > 0; };
+  scope.limit("from_tick", std::ranges::any_of(experiment.faults.byzantine, begins_late),
+              "a server with strategies does not count as correct before their from_tick either");
   scope.limit("forgetful", restarts && !facts.has_durable,
               fmt::format("without durable state, a process is faulty once it restarts{}",
                           facts.sees_restarted ? "" : ", and its outputs are no longer judged"));

@@ -10,6 +10,11 @@ inline constexpr std::size_t kJudgedCrashes = 8;  // each costs a monitor, or a 
 
 inline constexpr const char* kChurnedAreNotCorrect = "processes under churn do not count as correct";
 
+// Whether the monitor keeps the outputs of a process that has crashed, but only until that one restarts.
+inline bool hears_until_restart(const ProtocolFacts& facts) {
+  return facts.is_uniform && !facts.sees_restarted;
+}
+
 // Adds a limit to the scope if there were more.
 void name_unjudged(std::size_t crashes, VerbResult& result);
 

@@ -272,6 +272,8 @@ class Crashes(Case):
         fields = "= ReliableBroadcast\n    term: Durable[int]\n    sender: Parameter[Id] = 0\n    value: Parameter[int] = 0"
         self.write("elected.py", ELECTED.replace("self.emit(0)", "self.emit(int(self.id == 1))").replace("= LeaderElection", fields).replace("LeaderElection", "ReliableBroadcast"))
         self.check(0, "elected", [], faults={"byzantine": [{"process": 1, "strategies": [{"type": "mute"}]}]})
+        self.check(0, "elected", [], faults={"byzantine": [{"process": 1, "strategies": [{"type": "mute"}], "from_tick": 9}]})
+        self.assertIn("does not count as correct before their from_tick", self.said)
         self.check(0, "elected", [{"process": 1, "at_tick": 2}])
         self.check(1, "elected", [{"process": 1, "at_tick": 9}])
 

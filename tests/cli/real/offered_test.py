@@ -82,12 +82,15 @@ class Simulated(RealCase):
         self.result((0, 3), "load", BROADCAST | simulated(40, 2) | {"deploy": kills})
         self.assertEqual({self.verdicts[name] for name in ("integrity", "totality", "validity")}, {"holds"})
 
-    def test_a_uniform_monitor_keeps_a_process_that_stops_for_good(self):
+    def test_a_uniform_monitor_keeps_a_process_until_it_restarts(self):
         kill = {"on_output": "Decided", "after_ms": 600}
         for faults, stops in (
             ({"deploy": {"tick_ms": 10, "kills": [kill]}}, True),
             ({"churn": {"processes": [0], "lifetime": 60}}, True),
             ({"deploy": {"tick_ms": 10, "kills": [kill | {"restart_after_ms": 0}]}}, False),
+            ({"deploy": {"tick_ms": 10, "kills": [kill | {"restart_after_ms": 900}]}}, True),
+            ({"churn": {"processes": [0], "lifetime": 60, "downtime": 90}}, True),
+            *(({"faults": {"crashes": [{"process": 0, "at_tick": 60, "restart_at_tick": tick}]}}, tick > 100) for tick in (99, 102)),
         ):
             for differ in (False, True):
                 uniform = {"protocol": "uniform", "n": 3, "t": 1, "parameters": {"differ": differ}}
