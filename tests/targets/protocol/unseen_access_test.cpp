@@ -80,7 +80,9 @@ TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
 TEST(UnseenAccess, AnOperandMayNotAddAKeyThatAnotherSees) {
   const auto is_refused = [](const std::string& statements) {
     return access_in(R"(using ByValue = std::map<int, SymbolicSet>;
-struct State { std::map<int, SymbolicSet> echoes; ByValue readies{}; std::array<SymbolicSet, 2> bits; };
+struct State { std::map<int, SymbolicSet> echoes; ByValue readies{}; std::array<ByValue, 2> phases;
+               std::map<int, std::map<int, SymbolicSet>> rounds; std::map<int, std::array<SymbolicSet, 2>> bits; };
+std::size_t kinds(State& state) { return state.rounds[0].size(); }
 SymbolicCount backers(State& state, int value) { return state.echoes[value].size(); }
 bool is_split(const State& state) { return state.echoes.size() > 1; }
 SymbolicCount lead(const Config& config, ByValue& votes, int value) { return votes[value].size() + config.t + value; }
@@ -91,11 +93,19 @@ void handle(const Config& config, State& state, int value) {)" +
   for (const char* code :
        {"x = state.echoes[value].size() < state.echoes.size();", "x = state.readies.size() + state.readies[0].size();",
         "x = backers(state, value) > (is_split(state) ? 1 : 2);",
+        "x = state.phases[0][value].size() < state.phases[0].size();",
+        "x = state.rounds.at(0)[value].size() < kinds(state) || state.rounds[0][1].size() < kinds(state);",
+        "auto& round = state.rounds[0]; x = round[value].size() < kinds(state);",
+        "for (auto& [key, round] : state.rounds) x = round[value].size() < round.size();",
+        "const auto few = [](auto& votes) { return votes.size() > votes[0].size(); };",
         "auto& heard = state.echoes; x = heard[value].size() < heard.size();"})
     EXPECT_TRUE(is_refused(code)) << code;
   for (const char* code :
        {"x = state.echoes[value].size() >= config.n - config.t;", "x = backers(state, 0) + backers(state, 1);",
-        "x = state.echoes[0].size() + state.readies[1].size();", "x = state.bits[0].size() < state.bits.size();",
+        "x = state.echoes[0].size() + state.readies[1].size();",
+        "x = state.bits[0][0].size() + state.bits[0][1].size();",
+        "x = state.rounds[0][value].size() > state.echoes[value].size() + state.phases[1][value].size();",
+        "auto& round = state.rounds[0]; x = round[0].size() + round[1].size() >= config.n - config.t;",
         "x = state.echoes.size() == 1 && backers(state, 0) > config.t;",
         "x = lead(config, state.readies, 0) > config.t;",
         "auto& heard = state.echoes[value]; x = heard.size() > state.readies[value].size();"})
