@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <ranges>
 
 namespace parley::derive {
 namespace {
@@ -61,6 +62,20 @@ MonitorStates::MonitorStates(Handlers& handlers, const Process& process, const R
         for (const Item output : next_outputs_[history]) has_grown = observe(control, history, output) || has_grown;
       }
   }
+  if (observing_reads_correct_ && !words_.is_stale && ignores_faulty()) may_hear_faulty_ = false;
+}
+
+// Whether no output of a process outside `correct` changes anything, whenever it comes. Then it makes no difference
+// that the monitor is uniform, as durable state makes each one.
+bool MonitorStates::ignores_faulty() try {
+  for (const Item control : controls_ | std::views::keys)
+    for (const auto& [history, outputs] : next_outputs_)
+      for (const Item output : outputs)
+        for (const Path& path : paths(history.first.name, control, {}, {Input::Kind::kOutput, output}))
+          if (path.control != control || !path.own.empty()) return false;
+  return true;
+} catch (const NotDerivable&) {
+  return false;
 }
 
 std::vector<Path> MonitorStates::paths(Who name, Item control, const Record& own, const Input& input) {
@@ -81,7 +96,7 @@ bool MonitorStates::observe(Item control, const History& history, Item output) {
   const Item correct = words_.correct.begin()->first;
   const Input input{Input::Kind::kOutput, output};
   const std::vector<Path> found = paths(history.first.name, control, records_.at(history), input);
-  if (words_.is_uniform && words_.is_byzantine) {
+  if (may_hear_faulty_) {
     std::vector<Path> if_crashed =
         paths(history.first.name, control, with_entries(records_.at(history), {{correct, kAbsent}}), input);
     observing_reads_correct_ = observing_reads_correct_ || found.size() != 1 || if_crashed.size() != 1 ||
@@ -151,7 +166,7 @@ Constraints MonitorStates::condition_of(const Path& path, Violations& found) con
 // slow correct process in safety, and for a Byzantine one in liveness. The property must not depend on the difference.
 void MonitorStates::refuse_if_crashes_matter(const PropertyOfMonitor& property,
                                              const std::map<Item, std::vector<Path>>& failing) const {
-  if (!words_.is_uniform || !words_.is_byzantine) return;
+  if (!may_hear_faulty_) return;
   const auto [correct, present] = *words_.correct.begin();
   const auto is_harmless = [&, cell = correct, value = present](const std::vector<CellTest>& tests) {
     return property.is_safety ? std::ranges::count(tests, cell, &CellTest::cell) == 0
@@ -167,8 +182,8 @@ void MonitorStates::refuse_if_crashes_matter(const PropertyOfMonitor& property,
         matters = matters || (!property.is_safety && std::ranges::count(others, path.condition, &Path::condition) == 0);
       if (matters)
         throw problem_at(path.place,
-                         "the monitor is uniform, and this property may depend on the outputs of faulty "
-                         "processes; check it with a monitor that is not uniform");
+                         "this property may depend on the outputs of faulty processes, which a uniform monitor "
+                         "sees, and any with durable state; let observe ignore those who are not in correct");
     }
 }
 

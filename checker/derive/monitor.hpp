@@ -32,6 +32,7 @@ class MonitorStates {
   bool is_observed(const Role& role) const { return !role.may_crash || words_.is_uniform; }
   std::vector<Path> paths(Who name, Item control, const Record& own, const Input& input);
   bool observe(Item control, const History& history, Item output);
+  bool ignores_faulty();
   Locations where(FunctionRef<bool(const Location&, const Record&)> is_one) const;
   Constraints condition_of(const Path& path, Violations& found) const;
   void refuse_if_crashes_matter(const PropertyOfMonitor& property,
@@ -47,6 +48,7 @@ class MonitorStates {
   std::map<Item, Control> controls_;
   std::map<std::tuple<Who, Item, Record, Input>, std::vector<Path>> paths_;
   bool observing_reads_correct_ = false;
+  bool may_hear_faulty_ = words_.is_uniform && words_.is_byzantine;
 };
 
 }  // namespace parley::derive

@@ -275,8 +275,8 @@ class HandlerProver {
       doubt =
           fmt::format("the automaton {} at n = {}, t = {}, {}", made.histories ? "may fail" : "fails", size.n, size.t,
                       size.n > kLargestRun || runs_.accepts(size)
-                          ? "but no such run of the code was found; try attack or explore at that size"
-                          : "a size that the protocol refuses but that a proof must cover");
+                          ? "but no such run of the code was found; try attack or explore from that size on"
+                          : "a size that the protocol refuses; try attack or explore at larger ones");
     }
     if (is_about_following) return;
     PropertyVerdict& verdict = verdict_on(spec.spec, result_);

@@ -77,6 +77,7 @@ class Runtime {
   virtual bool contains(const Tally& set, Operand id) = 0;
   virtual void put(Tally& set, Operand id, bool is_in) = 0;
   virtual Operand size_of(const Tally& set) = 0;
+  virtual bool is_empty(const Tally& set) = 0;
   // False on one path. On the others, `id` is any one member.
   virtual bool pick_member(const Tally& set, Operand& id) = 0;
   virtual void* entry(const Tally& table, Operand id) = 0;

@@ -79,6 +79,7 @@ class Step final : public Runtime {
   bool contains(const Tally& set, Operand id) override;
   void put(Tally& set, Operand id, bool is_in) override;
   Operand size_of(const Tally& set) override;
+  bool is_empty(const Tally& set) override;
   bool pick_member(const Tally& set, Operand& id) override;
   void* entry(const Tally& table, Operand id) override;
   Operand count(const Tally& table, FunctionRef<bool(const void*)> is_counted) override;

@@ -77,6 +77,13 @@ Operand Step::size_of(const Tally& set) {
   return words_.operand_of(size);
 }
 
+// A set that a monitor never changes needs no counter. Some process is correct, since n > t.
+bool Step::is_empty(const Tally& set) {
+  if (is_of_monitor() && !set.moved.is_set && set.members.empty() && words_.is_unwritten(set.cell))
+    return set.base == Tally::Base::kNobody;
+  return is_less(size_of(set), {1, 0, true});
+}
+
 bool Step::pick_member(const Tally& set, Operand& id) {
   if (start_.input.kind != Input::Kind::kProperty || path.before.contains(kMember) || !set.members.empty() ||
       set.base == Tally::Base::kAll)

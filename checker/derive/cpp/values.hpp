@@ -180,7 +180,7 @@ class Set {
   void erase(Id id) { runtime->put(tally_, id.value.operand(), false); }
   bool contains(Id id) const { return runtime->contains(tally_, id.value.operand()); }
   Number size() const { return Number::of(runtime->size_of(tally_)); }
-  bool empty() const { return size() < 1; }
+  bool empty() const { return runtime->is_empty(tally_); }
 
   // For the loops of the standard problems, which only ask whether some member has not decided.
   template <class F>

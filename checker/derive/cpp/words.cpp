@@ -99,6 +99,7 @@ void Words::learn_integer(std::int64_t integer) {
 
 void Words::learn_entry(Item cell, Item entry) {
   if (entry != kAbsent) vocabulary.is_stale |= entries[cell].insert(entry).second;
+  vocabulary.is_stale |= !std::exchange(is_written_.try_emplace(cell, true).first->second, true);
 }
 
 }  // namespace parley::derive::cpp

@@ -84,6 +84,8 @@ class Words {
   void learn_name(Who name);
   void learn_integer(std::int64_t integer);
   void learn_entry(Item cell, Item entry);
+  // Whether no step has written to the cell so far. If one does later, that is a lesson.
+  bool is_unwritten(Item cell) { return !is_written_.try_emplace(cell, false).first->second; }
 
   Vocabulary vocabulary;
   std::set<Who> names;
@@ -103,6 +105,7 @@ class Words {
   std::map<std::vector<CellTest>, Variable> counters_;
   std::map<std::pair<Linear, std::int64_t>, Variable> quotients_;
   std::map<std::string, Item> cells_;
+  std::map<Item, bool> is_written_;
 };
 
 }  // namespace parley::derive::cpp

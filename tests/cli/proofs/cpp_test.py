@@ -290,6 +290,18 @@ class Cpp(Case):
         self.assertEqual(self.parley(1, line + "extra=1"), {"agreement": "holds", "validity": "holds", "termination": "violated"})
         self.assertEqual(self.parley(1, line + "least=2", "at n = 5, t = 2")["validity"], "violated")
 
+    @unittest.skipUnless(IS_WHOLE, "two more compilations")
+    def test_a_standard_monitor_with_durable_state(self):
+        shutil.copytree(SOURCE.with_name("logged"), self.folder / "logged")
+        line = "verify logged --spec agreement --spec integrity --spec validity --set parameters/"
+        self.parley(0, line + "least=0", "up to t servers Byzantine")
+        self.assertEqual(self.parley(1, line + "least=2")["agreement"], "violated")
+        self.assertNotEqual(self.parley((1, 3), line + "least=2 --set parameters/names_correct=false")["agreement"], "holds")
+        self.edit("logged/logged.hpp", "kStandsLiars = true", "kStandsLiars = false")
+        self.parley(0, line + "least=0", "up to t crashes")
+        self.parley(0, "verify logged --spec agreement --set parameters/names_correct=false")
+        self.assertEqual(self.parley(1, line + "least=4")["validity"], "violated")
+
     def search_for_violation(self, source, proved, is_byzantine):
         resilience = self.experiment["parameters"]["resilience"]
         faults = "--set explore/faulty=1" if is_byzantine else ""  # by default, a second search has crashes

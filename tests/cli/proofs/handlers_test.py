@@ -15,7 +15,7 @@ from variants import VARIANTS
 
 HERE = Path(__file__).resolve().parent
 STARTER = ROOT / "examples/python/starter/starter.py"
-SAMPLE = ("bracha", "certified_small", "majority", "counter", "output_at_the_bounds", "length_of_a_generator", "sender == 5")
+SAMPLE = ("bracha_durable", "bracha", "certified_small", "majority", "counter", "output_at_the_bounds", "length_of_a_generator", "sender == 5")
 SAMPLE += ("last_of_a_range", "value_above_n", "constant_among_values", "arithmetic_in_a_range", "two_further_values")
 SAMPLE += ("order_of_a_set", "counted_bits", "three_in_three_steps", "three_entries", "three_quorums")
 SAMPLE += ("three_by_tuples", "count_of_a_kept_message", "member_under_another_key", "dict_grows_in_its_loop")

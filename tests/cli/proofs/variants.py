@@ -1,6 +1,7 @@
 """Right and flawed variants of the protocols in protocols/, and of the starter. The expectations are model-labelled."""
 
 QUORUM = "(self.n + self.t) // 2 + 1"
+DURABLE = ("import Id,", "import Durable, Id,", "    delivered: bool", "    delivered: bool\n    epoch: Durable[int]")
 # Name, protocol, a property that must be violated or None if all hold, and pairs of old and new text.
 VARIANTS = [
     ("echo", "echo", "agreement"),
@@ -20,6 +21,9 @@ VARIANTS = [
     ("starter_no_flag", "starter", "integrity", "not self.delivered and ", ""),
     ("bracha", "bracha", None),
     ("bracha_echo_2t1", "bracha", "agreement", "> (self.n + self.t) / 2", "> 2 * self.t"),
+    ("bracha_durable", "bracha", None, *DURABLE),
+    ("bracha_durable_echo_2t1", "bracha", "agreement", *DURABLE, "> (self.n + self.t) / 2", "> 2 * self.t"),
+    ("bracha_durable_amplify_2t", "bracha", "totality", *DURABLE, ">= self.t + 1", ">= 2 * self.t"),
     ("bracha_deliver_t2", "bracha", "totality", ">= 2 * self.t + 1", ">= self.t + 2"),
     ("bracha_deliver_n_t", "bracha", None, ">= 2 * self.t + 1", ">= self.n - self.t"),
     ("bracha_amplify_2", "bracha", "integrity", ">= self.t + 1", ">= 2"),
