@@ -47,11 +47,7 @@ CodeOutline::CodeOutline(std::span<const PlacedToken> tokens) {
     if (word(at) == "(") note_function(at - 1, at, at > end_of_block && word(at - 2) != "::");
     if (word(at) == "[" && word(at - 1) == "=") note_function(at - 2, arguments_of(partner(at)), false);
     if (symbolic_types_.contains(word(at))) note_symbolic_names(at);
-    if (map_types_.contains(word(at))) note_map(at);
-    if (maps_.contains(word(at))) note_second_name(at);
   }
-  spread(key_adders_, &CodeOutline::adds_key);
-  spread(key_seers_, &CodeOutline::sees_keys);
   for (std::size_t known = SIZE_MAX; std::exchange(known, writers_.size()) != writers_.size();)
     for (const Function& function : functions_)
       if (!writers_.contains(word(function.name)) && may_write(function)) writers_.insert(word(function.name));
@@ -79,68 +75,6 @@ void CodeOutline::note_symbolic_names(std::size_t type) {
   if (word(type - 1) == "=" && word(type - 3) == "using") symbolic_types_.insert(word(type - 2));
   for (std::size_t at = type; at < tokens_.size() && !is_among(word(at), " ; ( ) { "); ++at)
     if (is_name(word(at)) && (at == type || is_among(word(at + 1), " = ; , ( ) { : "))) symbolic_.insert(word(at));
-}
-
-// `at` names a type of map. Notes what is declared with it, or with containers of it.
-void CodeOutline::note_map(std::size_t at) {
-  std::size_t first = at;
-  std::size_t levels = map_types_.at(word(at));
-  for (; first > 0 && !is_among(word(first - 1), " ; { } ( > & "); --first)
-    levels += is_among(word(first - 1), " map unordered_map array vector ") ? 1U : 0U;
-  if (word(first) == "using") map_types_[word(first + 1)] = levels;
-  for (int depth = 0; ++at < tokens_.size() && !is_among(word(at), " ; ( ) { ");) {
-    depth += (word(at) == "<" ? 1 : 0) - (word(at) == ">" ? 1 : 0);
-    if (depth > 0 || !is_name(word(at)) || word(at - 1) == "::" || !is_among(word(at + 1), " = ; , ) { [ ")) continue;
-    maps_[word(at)] = std::max(maps_[word(at)], levels + after_subscripts(at).first);
-    if (word(at + 1) != "," || !is_among(word(at + 3), " , ; ")) return;  // or else a further field follows
-  }
-}
-
-// As in `auto& round = state.rounds[r];`, where `at` names the map.
-void CodeOutline::note_second_name(std::size_t at) {
-  const auto [taken, end] = after_subscripts(at);
-  std::size_t root = at;
-  while (is_among(word(root - 1), " . -> ")) root -= 2;
-  if (word(end) == ";" && word(root - 1) == "=" && word(root - 3) == "&" && taken < maps_.at(word(at)))
-    maps_[word(root - 2)] = maps_.at(word(at)) - taken;
-}
-
-std::pair<std::size_t, std::size_t> CodeOutline::after_subscripts(std::size_t at) const {
-  for (std::size_t count = 0;; ++count) {
-    const std::size_t bracket = word(at + 1) == "." && word(at + 2) == "at" ? at + 3 : at + 1;
-    if (word(bracket) != (bracket == at + 1 ? "[" : "(") || partner(bracket) <= bracket) return {count, at + 1};
-    at = partner(bracket);
-  }
-}
-
-std::optional<std::size_t> CodeOutline::subscripts(std::size_t at) const {
-  if (maps_.empty() || !is_name(word(at)) || word(at + 1) == "(") return std::nullopt;
-  return after_subscripts(at).first;
-}
-
-bool CodeOutline::asks_for_keys(std::size_t at) const {
-  const std::size_t end = after_subscripts(at).second;
-  return word(end) == "." && is_among(word(end + 1), " size empty contains count find ");
-}
-
-void CodeOutline::spread(std::set<std::string_view>& names, bool (CodeOutline::*test)(std::size_t) const) {
-  for (std::size_t known = SIZE_MAX; std::exchange(known, names.size()) != names.size();)
-    for (const Function& function : functions_)
-      for (std::size_t at = function.body; at < partner(function.body) && !names.contains(word(function.name)); ++at)
-        if ((this->*test)(at)) names.insert(word(function.name));
-}
-
-bool CodeOutline::calls(const std::set<std::string_view>& names, std::size_t at) const {
-  return names.contains(word(at)) && word(arguments_of(at)) == "(";
-}
-
-bool CodeOutline::adds_key(std::size_t at) const {
-  return (maps_.contains(word(at)) && word(at + 1) == "[") || calls(key_adders_, at);
-}
-
-bool CodeOutline::sees_keys(std::size_t at) const {
-  const auto map = maps_.find(word(at));
-  return (map != maps_.end() && after_subscripts(at).first < map->second) || calls(key_seers_, at);
 }
 
 void CodeOutline::note_function(std::size_t name, std::size_t parameters, bool is_free) {
@@ -216,7 +150,7 @@ bool CodeOutline::calls_object(std::size_t at) const {
 bool CodeOutline::writes(std::size_t at) const {
   const std::string_view name = word(at);
   if (calls_object(at)) return true;
-  if (calls(writers_, at) || (is_among(name, kLibraryWriters) && word(arguments_of(at)) == "(")) return true;
+  if ((writers_.contains(name) || is_among(name, kLibraryWriters)) && word(arguments_of(at)) == "(") return true;
   const bool counts = name == "++" || name == "--";
   if (!counts && !is_among(name, kAssignments)) return false;
   const std::size_t target = counts && is_name(word(at + 1)) ? at + 1 : at - 1;

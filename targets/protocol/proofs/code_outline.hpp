@@ -2,8 +2,6 @@
 // anything but a local number. Functions are told apart by name alone, so a doubt counts as a write.
 #pragma once
 
-#include <map>
-#include <optional>
 #include <set>
 #include <span>
 
@@ -13,10 +11,18 @@ namespace parley::cli {
 
 class CodeOutline {
  public:
+  struct Function {
+    std::size_t name = 0;
+    std::size_t parameters = 0;  // the positions of opening brackets; a lambda may have only the second
+    std::size_t body = 0;
+    bool sees_only_parameters = false;
+  };
+
   explicit CodeOutline(std::span<const PlacedToken> tokens);
 
   // With each operator as one token, but for `>>`, which may close two templates.
   const std::vector<PlacedToken>& tokens() const { return tokens_; }
+  const std::vector<Function>& functions() const { return functions_; }
   std::string_view word(std::size_t at) const { return at < tokens_.size() ? tokens_[at].text : ""; }
   // The other one of a pair of brackets. For any other token, `at`.
   std::size_t partner(std::size_t at) const { return at < partners_.size() ? partners_[at] : at; }
@@ -25,14 +31,6 @@ class CodeOutline {
   bool writes(std::size_t at) const;
   // Whether it names something that a write elsewhere in its expression could change.
   bool reads(std::size_t at) const;
-  // Whether it names a map, or a called function that does, in a way that may add a key: with `[]`.
-  bool adds_key(std::size_t at) const;
-  // The same, in a way that may tell which keys there are.
-  bool sees_keys(std::size_t at) const;
-  // How many `[]` follow this name, if the source has a map at all. None if it is no variable or field.
-  std::optional<std::size_t> subscripts(std::size_t at) const;
-  // Whether a member such as `size` follows this name and its subscripts.
-  bool asks_for_keys(std::size_t at) const;
   // Whether the value that it names or returns may be a count or an id.
   bool may_be_symbolic(std::size_t at) const;
   // Whether it names a constant, the Config, a variable of its own function's body, or a const range by itself.
@@ -42,12 +40,6 @@ class CodeOutline {
   std::size_t arguments_of(std::size_t at) const;
 
  private:
-  struct Function {
-    std::size_t name = 0;
-    std::size_t parameters = 0;  // the positions of opening brackets; a lambda may have only the second
-    std::size_t body = 0;
-    bool sees_only_parameters = false;
-  };
   struct Declaration {
     bool is_found = false;
     bool is_const = false;
@@ -59,13 +51,6 @@ class CodeOutline {
   void match_brackets();
   void note_function(std::size_t name, std::size_t parameters, bool is_free);
   void note_symbolic_names(std::size_t type);
-  void note_map(std::size_t at);
-  void note_second_name(std::size_t at);
-  // Adds the names of all functions in whose bodies `test` holds for a token, until no more are found.
-  void spread(std::set<std::string_view>& names, bool (CodeOutline::*test)(std::size_t) const);
-  bool calls(const std::set<std::string_view>& names, std::size_t at) const;
-  // The number of `[]` and `.at()` after this name, and the position behind them.
-  std::pair<std::size_t, std::size_t> after_subscripts(std::size_t at) const;
   bool opens_namespace(std::size_t brace) const;
   bool has_open_parameter(const Function& function) const;
   bool may_write(const Function& function) const;
@@ -78,11 +63,6 @@ class CodeOutline {
   std::vector<std::size_t> partners_;
   std::vector<Function> functions_;
   std::set<std::string_view> writers_;
-  // With how many `[]` lead through the last map in each.
-  std::map<std::string_view, std::size_t> map_types_{{"map", 1}, {"unordered_map", 1}};
-  std::map<std::string_view, std::size_t> maps_;
-  std::set<std::string_view> key_adders_;
-  std::set<std::string_view> key_seers_;
   std::set<std::string_view> symbolic_{"size", "count", "self"};
   std::set<std::string_view> symbolic_types_{"SymbolicCount", "SymbolicId", "auto"};
   std::set<std::string_view> constants_;  // with the types, and the functions that see only their parameters

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "targets/protocol/proofs/code_outline.hpp"
+#include "targets/protocol/proofs/map_uses.hpp"
 
 namespace parley::cli {
 namespace {
@@ -19,33 +19,16 @@ struct Access {
   // Of a map. Two operands may both add keys, in either order.
   std::optional<std::size_t> added_key = {};
   bool sees_keys = false;
-  // A reference may be to a map of unknown type. So these have names, each with its number of subscripts.
-  using Name = std::pair<std::string_view, std::size_t>;
-  std::map<Name, std::size_t> indexed = {};  // and where one more subscript follows
-  std::set<Name> asked = {};
 
-  static Access of(const CodeOutline& code, std::size_t at) {
-    const auto here_if = [at](bool is_so) { return is_so ? std::optional(at) : std::nullopt; };
-    Access found{here_if(code.writes(at)), code.reads(at), code.may_be_symbolic(at), here_if(code.adds_key(at)),
-                 code.sees_keys(at)};
-    const std::optional<std::size_t> subscripts = code.subscripts(at);
-    for (std::size_t fewer = 0; fewer < subscripts.value_or(0); ++fewer) found.indexed[{code.word(at), fewer}] = at;
-    if (subscripts && code.asks_for_keys(at)) found.asked.emplace(code.word(at), *subscripts);
-    return found;
-  }
   void add(const Access& other) {
     if (!write) write = other.write;
     reads = reads || other.reads;
     is_symbolic = is_symbolic || other.is_symbolic;
     if (!added_key) added_key = other.added_key;
     sees_keys = sees_keys || other.sees_keys;
-    indexed.insert_range(other.indexed);
-    asked.insert_range(other.asked);
   }
   std::optional<std::size_t> write_seen_by(const Access& other) const {
     if (write && other.reads) return write;
-    for (const auto& [name, at] : indexed)
-      if (other.asked.contains(name)) return at;
     return other.sees_keys ? added_key : std::nullopt;
   }
 };
@@ -102,13 +85,16 @@ bool begins_definition(const CodeOutline& code, std::size_t at) {
 
 std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToken> tokens) {
   const CodeOutline code(tokens);
+  const MapUses maps(code);
   std::vector<BracketLevel> levels(1);
   for (std::size_t at = 0; at < code.tokens().size(); ++at) {
     const std::string_view word = code.word(at);
+    const auto here_if = [at](bool is_so) { return is_so ? std::optional(at) : std::nullopt; };
     if (levels.back().is_call && (word == "," || word == ")")) levels.back().end_argument();
     if (const auto write = levels.back().conflict()) return code.tokens()[*write];
     if (code.partner(at) > at) {
       if (word == "{" && is_among(code.word(at - 1), " ) const noexcept ")) levels.back().end_expression();
+      levels.back().add({.write = {}, .added_key = here_if(maps.adds_key(at))});
       levels.emplace_back().is_call = word == "(" && !ends_statement_part(code, code.partner(at));
     } else if (code.partner(at) < at) {
       Access inner = levels.back().whole;
@@ -123,7 +109,8 @@ std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToke
       if (code.writes(at)) levels.back().whole.add({at});
       levels.back().end_expression();
     } else {
-      levels.back().add(Access::of(code, at));
+      levels.back().add({here_if(code.writes(at)), code.reads(at), code.may_be_symbolic(at), here_if(maps.adds_key(at)),
+                         maps.sees_keys(at)});
       at = code.arguments_of(at) - 1;
     }
   }

@@ -82,6 +82,7 @@ TEST(UnseenAccess, AnOperandMayNotAddAKeyThatAnotherSees) {
     return access_in(R"(using ByValue = std::map<int, SymbolicSet>;
 struct State { std::map<int, SymbolicSet> echoes; ByValue readies{}; std::array<ByValue, 2> phases;
                std::map<int, std::map<int, SymbolicSet>> rounds; std::map<int, std::array<SymbolicSet, 2>> bits; };
+ByValue& echoes_of(State& state) { return state.echoes; }
 std::size_t kinds(State& state) { return state.rounds[0].size(); }
 SymbolicCount backers(State& state, int value) { return state.echoes[value].size(); }
 bool is_split(const State& state) { return state.echoes.size() > 1; }
@@ -98,6 +99,12 @@ void handle(const Config& config, State& state, int value) {)" +
         "auto& round = state.rounds[0]; x = round[value].size() < kinds(state);",
         "for (auto& [key, round] : state.rounds) x = round[value].size() < round.size();",
         "const auto few = [](auto& votes) { return votes.size() > votes[0].size(); };",
+        "x = state.echoes.at(value).size() + state.echoes[value].size();",
+        "auto& some = value ? state.echoes : state.readies; x = std::size(some) + some[value].size();",
+        "auto* some = &state.echoes; x = some->begin()->second.size() > (*some)[value].size();",
+        "auto it = state.rounds.find(0); x = it->second[value].size() < it->second.size();",
+        "decltype(state.echoes)& some = state.echoes; x = some[value].size() < std::size(some);",
+        "x = echoes_of(state)[value].size() < state.echoes.size();",
         "auto& heard = state.echoes; x = heard[value].size() < heard.size();"})
     EXPECT_TRUE(is_refused(code)) << code;
   for (const char* code :
@@ -105,6 +112,9 @@ void handle(const Config& config, State& state, int value) {)" +
         "x = state.echoes[0].size() + state.readies[1].size();",
         "x = state.bits[0][0].size() + state.bits[0][1].size();",
         "x = state.rounds[0][value].size() > state.echoes[value].size() + state.phases[1][value].size();",
+        "const auto values = state.echoes.size(); x = state.echoes[value].size() > values;",
+        "for (auto& [key, voters] : state.echoes) x = voters.size() + state.readies[key].size();",
+        "const auto on = [&](const auto& vote) { return state.echoes[vote.value].size() > vote.least; };",
         "auto& round = state.rounds[0]; x = round[0].size() + round[1].size() >= config.n - config.t;",
         "x = state.echoes.size() == 1 && backers(state, 0) > config.t;",
         "x = lead(config, state.readies, 0) > config.t;",
