@@ -22,18 +22,32 @@ Simulator fastest_simulator(const Experiment& experiment, const faults::MixedCon
   return simulator;
 }
 
-// The monitor must be told at the start who is faulty, and is told so of all that churn may take. Those that stayed
-// were correct, so a property is unfulfilled only if it also is in the same run with them counted as correct.
+// The same run, but its monitor is told of the faults in this experiment alone.
 template <Process P>
-void count_stayers_as_correct(Experiment experiment, sim::Options options, sim::RunResult& run) {
-  experiment.faults.churned = run.departed;
+sim::RunResult run_again(const Experiment& experiment, sim::Options options) {
   const faults::MixedConfig<P> config = mixed_config<P>(experiment);
   options.correct = faults::Mixed<P>::correct(config);
   options.judged = {};  // this run must last as long as the first one did
   options.min_ticks = sim::kNoLimit;
   options.record_trace = false;
-  const sim::RunResult again = fastest_simulator<P>(experiment, config)(options);
-  run.unfulfilled = run.unfulfilled & again.unfulfilled;
+  return fastest_simulator<P>(experiment, config)(options);
+}
+
+// The monitor must be told at the start who is faulty, and is told so of all that churn or the plan may take. Those
+// that stayed were correct. If the time ran out before a planned crash, its process owes progress like any other.
+// After churn, a property is unfulfilled only if it also is with the stayers counted as correct.
+template <Process P>
+void count_stayers_as_correct(const Experiment& stated, const sim::Options& options, sim::RunResult& run) {
+  const auto is_late = [&](const faults::CrashFault& crash) { return crash.at_tick.count > options.max_ticks; };
+  const bool has_late_crash = run.ending == sim::Ending::kTime && std::ranges::any_of(stated.faults.crashes, is_late);
+  const bool may_be_excused =
+      run.ending == sim::Ending::kQuiet && !run.unfulfilled.empty() && run.departed != stated.faults.churned;
+  if (!has_late_crash && !may_be_excused) return;
+  Experiment experiment = experiment_of_run(stated, options.seed).value_or(stated);
+  experiment.faults.churned = run.departed;
+  std::erase_if(experiment.faults.crashes, is_late);
+  const sim::RunResult again = run_again<P>(experiment, options);
+  run.unfulfilled = has_late_crash ? again.unfulfilled : run.unfulfilled & again.unfulfilled;
   run.witnessed = run.witnessed | again.witnessed;
 }
 
@@ -51,8 +65,7 @@ VerbResult simulate(const Experiment& experiment, const VerbOptions& verb) {
   };
   const auto simulator = [&](const sim::Options& options) {
     sim::RunResult run = run_once(options);
-    if (run.ending == sim::Ending::kQuiet && !run.unfulfilled.empty() && run.departed != config.plan.churned)
-      count_stayers_as_correct<P>(experiment_of_run(experiment, options.seed).value_or(experiment), options, run);
+    count_stayers_as_correct<P>(experiment, options, run);
     return run;
   };
   const ProtocolFacts& facts = facts_of<P>(config.honest);

@@ -277,6 +277,11 @@ class Crashes(Case):
         self.check(0, "elected", [{"process": 1, "at_tick": 2}])
         self.check(1, "elected", [{"process": 1, "at_tick": 9}])
 
+    def test_a_process_whose_crash_is_planned_after_the_end_owes_progress(self):
+        for silent, status in [(3, 3), (4, 0)]:
+            self.write("elected.py", ELECTED.replace("self.emit(0)", f"self.id == {silent} or self.emit(0)"))
+            self.check(status, "elected", [{"process": 3, "at_tick": 5000}], max_ticks=500)
+
     def test_a_final_kill_is_recorded_beside_a_planned_crash_that_never_comes(self):
         self.write("restarted.py", RESTARTED.replace("has_lead: bool", "has_lead: bool\n    term: Durable[int]"))
         deploy = {"tick_ms": 10, "kills": [{"on_output": "Leads", "after_ms": 100}]}
