@@ -33,8 +33,10 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     if (store.churn && store.churn->downtime)
       store.churn->processes.for_each([this](ProcessId process) { last_return_[process] = HUGE_VAL; });
     for (const faults::CrashFault& crash : store.faults.crashes) {
-      double& last = last_return_[crash.process];
-      if (crash.restart_at_tick) last = std::max(last, 1e9 * seconds_at(store, crash.restart_at_tick->count));
+      if (!crash.restart_at_tick) continue;
+      const double seconds = seconds_at(store, crash.restart_at_tick->count);
+      last_return_[crash.process] = 1e9 * seconds;  // those of one process are in order
+      if (seconds < plan.load.warm_up + plan.load.seconds) last_revival_[crash.process] = 1e9 * seconds;
     }
   }
 
@@ -77,8 +79,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   void see_crash(ProcessId self, std::uint64_t now) final {
-    const bool returns =
-        is_killing_ ? is_planned(self, sim::Agenda::Kind::kRestart) : last_return_[self] > nanos_of(now);
+    const bool returns = (is_killing_ && is_planned(self, sim::Agenda::Kind::kRestart)) ||
+                         (is_killing_ ? last_revival_ : last_return_)[self] > nanos_of(now);
     const bool is_still_heard = heard_until_restart_.contains(self);  // its restart is a surprise of its own
     if (is_still_heard) crashed_.push_back(self);
     if (trusted_.contains(self) && !(is_durable_ && returns))
@@ -169,8 +171,9 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   bool is_durable_;
   ProcessSet trusted_;  // the monitor expects them never to crash, so the run ends if one does
   ProcessSet heard_until_restart_;
-  std::vector<ProcessId> crashed_;           // among those
-  std::map<ProcessId, double> last_return_;  // after churn or a planned crash
+  std::vector<ProcessId> crashed_;            // among those
+  std::map<ProcessId, double> last_return_;   // after churn or a planned crash
+  std::map<ProcessId, double> last_revival_;  // a planned restart during the load, which also undoes a kill
   bool is_killing_ = false;
   std::vector<TimedEvent> kills_;
   std::vector<faults::CrashFault> surprises_;

@@ -240,8 +240,7 @@ LoadedRun run_expecting(faults::FaultPlan expected, const Experiment& store, con
   faults::ActsByStrategy acts;
   faults::MixedConfig<Erased> config = mixed_config<Erased>(store);
   config.acts = &acts;
-  config.plan.crashes = std::move(expected.crashes);
-  config.plan.churned = std::move(expected.churned);
+  config.set_plan(std::move(expected));
   const ProtocolFacts& facts = config.honest.table().facts;
   sim::Options options = environment_of(store);
   options.seed = seed;

@@ -97,6 +97,25 @@ class Simulated(RealCase):
                 uniform |= simulated(40, 2, processes=[1, 2]) | faults
                 self.result(1 if differ and stops else 0, f"load --source {HERE}/uniform.py", uniform)
 
+    def test_an_invariant_sees_a_process_until_it_forgets(self):
+        for faults in (
+            {"churn": {"processes": [0], "lifetime": 80}},
+            {"faults": {"crashes": [{"process": 0, "at_tick": 80, "restart_at_tick": 90}]}},
+            {"deploy": {"tick_ms": 10, "kills": [{"on_output": "Started", "after_ms": 800, "restart_after_ms": 100}]}},
+        ):
+            for step in (1, 2):
+                numbered = {"protocol": "numbered", "n": 2, "t": 1, "parameters": {"step": step}, "properties": ["no_gaps"]}
+                self.result(step - 1, f"load --source {HERE}/numbered.py", numbered | simulated(20, 2, processes=[1]) | faults)
+
+    def test_a_planned_restart_during_the_load_undoes_a_kill(self):
+        source = self.folder / "numbered.py"
+        source.write_text((HERE / "numbered.py").read_text().replace("import Id,", "import Durable, Id,").replace("last: int", "last: Durable[int]"))
+        for tick, status in ((60, 1), (6000, 0)):
+            numbered = {"protocol": "numbered", "n": 2, "t": 1, "properties": ["starts_once"]} | simulated(20, 2, processes=[1])
+            numbered["deploy"] = {"tick_ms": 10, "kills": [{"on_output": "Started", "after_ms": 200}]}
+            numbered["faults"] = {"crashes": [{"process": 0, "at_tick": tick, "restart_at_tick": tick + 30}]}
+            self.result(status, f"load --source {source}", numbered)
+
     def test_each_kill_takes_an_output_of_its_own(self):
         for leaders, status in ((1, 0), (2, 3)):
             kills = [{"on_output": "LeaderElected", "after_ms": 1500}] * leaders
