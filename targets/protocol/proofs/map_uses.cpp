@@ -25,8 +25,7 @@ MapUses::MapUses(const CodeOutline& code) : code_(code) {
   if (maps_.empty()) return;
   if (std::ranges::max(maps_ | std::views::values) > 1) maps_["second"] = kEndless;
   for (const std::size_t at : all)
-    if (is_among(word(at), " & && * ") && open_types_.contains(word(word(at - 1) == "const" ? at - 2 : at - 1)))
-      note_reference(at);
+    if (open_types_.contains(word(at)) && (word(at) != ")" || word(code.partner(at) - 1) == "decltype")) note_open(at);
   spread(adders_, &MapUses::adds_key);
   spread(seers_, &MapUses::sees_keys);
 }
@@ -44,20 +43,42 @@ void MapUses::note_declared(std::size_t type) {
     depth += (word(at) == "<" ? 1 : 0) - (word(at) == ">" ? 1 : 0);
     if (depth > 0 || !is_cpp_identifier(word(at)) || !is_among(word(at + 1), " = ; , ) { [ : ")) continue;
     if (!is_among(word(at - 1), " > & * && ") && depth < 0) continue;  // a further argument of an outer template
-    declared[word(at)] = std::max(declared[word(at)], levels + after_subscripts(at, false).first);
-    if (word(at + 1) != "," || !is_among(word(at + 3), " , ; ")) return;  // or else a further field follows
+    for (std::optional<std::size_t> name = at; name; name = next_declarator(*name))
+      declared[word(*name)] = std::max(declared[word(*name)], levels + after_subscripts(*name, false).first);
+    return;
   }
 }
 
-// `sign` follows a type that may be any. So it declares a name, or several in brackets.
-void MapUses::note_reference(std::size_t sign) {
-  const std::size_t last = code_.partner(sign + 1);
-  const bool is_bound = is_among(word(last + 1), " = : { ");
-  if (word(sign - 1) == ")" && word(code_.partner(sign - 1) - 1) != "decltype") return;
-  std::size_t levels = is_bound ? levels_of_value(last + 2) : kEndless;
-  if (levels != kEndless && levels > 0 && word(last + 1) == ":") --levels;  // those of an element
-  for (std::size_t at = sign + 1; levels > 0 && at <= last; ++at)
-    if (is_cpp_identifier(word(at))) maps_[word(at)] = std::max(maps_[word(at)], levels);
+// As in `a{}, b = {}, &c`. A further parameter has a type of its own.
+std::optional<std::size_t> MapUses::next_declarator(std::size_t name) const {
+  std::size_t at = name + 1;
+  while (!word(at).empty() && !is_among(word(at), " , ; ) } ")) at = std::max(at, code_.partner(at)) + 1;
+  if (word(at) != ",") return std::nullopt;
+  at += is_among(word(at + 1), " & * ") ? 2U : 1U;
+  return is_cpp_identifier(word(at)) && is_among(word(at + 1), " = ; , { [ ") ? std::optional(at) : std::nullopt;
+}
+
+// Notes what is declared with a type that may be any: names, or several in brackets.
+void MapUses::note_open(std::size_t type) {
+  std::size_t first = type + 1;
+  while (is_among(word(first), " const & && * ")) ++first;
+  if (!is_cpp_identifier(word(first)) && word(first) != "[") return;
+  for (std::optional<std::size_t> name = first; name; name = next_declarator(*name)) {
+    const std::size_t last = code_.partner(*name);
+    std::size_t levels = is_among(word(last + 1), " = : { ") ? levels_of_value(last + 2) : kEndless;
+    if (levels != kEndless && levels > 0 && word(last + 1) == ":") --levels;  // those of an element
+    // A copy is mostly a number, such as the size of a map.
+    const bool is_copy = !is_among(word(*name - 1), " & && * ");
+    for (std::size_t at = *name; levels > 0 && at <= last; ++at)
+      if (is_cpp_identifier(word(at)) && (!is_copy || levels != kEndless || is_ever_indexed(word(at))))
+        maps_[word(at)] = std::max(maps_[word(at)], levels);
+  }
+}
+
+bool MapUses::is_ever_indexed(std::string_view name) const {
+  return std::ranges::any_of(std::views::iota(0UZ, code_.tokens().size()), [&](std::size_t at) {
+    return word(at) == name && (word(at + 1) == "[" || (word(at - 1) == "*" && word(at + 2) == "["));
+  });
 }
 
 // Of the expression that begins here. Only a map with its subscripts is known exactly.
@@ -65,7 +86,7 @@ std::size_t MapUses::levels_of_value(std::size_t first) const {
   std::size_t name = first;
   while (is_among(word(name + 1), " . -> ") && word(name + 3) != "(") name += 2;
   const auto [taken, end] = after_subscripts(name, true);
-  if (const auto map = maps_.find(word(name)); map != maps_.end() && is_among(word(end), " ; ) "))
+  if (const auto map = maps_.find(word(name)); map != maps_.end() && is_among(word(end), " ; , ) "))
     return map->second == kEndless ? kEndless : map->second - std::min(map->second, taken);
   for (std::size_t at = first; !word(at).empty() && word(at) != ";" && code_.partner(at) >= first; ++at) {
     const auto is_it = [&](const CodeOutline::Function& function) { return word(function.name) == word(at); };

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "targets/protocol/proofs/code_outline.hpp"
 
@@ -24,7 +25,9 @@ class MapUses {
 
   std::string_view word(std::size_t at) const { return code_.word(at); }
   void note_declared(std::size_t type);
-  void note_reference(std::size_t sign);
+  void note_open(std::size_t type);
+  std::optional<std::size_t> next_declarator(std::size_t name) const;
+  bool is_ever_indexed(std::string_view name) const;
   std::size_t levels_of_value(std::size_t first) const;
   std::pair<std::size_t, std::size_t> after_subscripts(std::size_t name, bool counts_at) const;
   bool calls(const Names& functions, std::size_t at) const;

@@ -80,7 +80,7 @@ TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
 TEST(UnseenAccess, AnOperandMayNotAddAKeyThatAnotherSees) {
   const auto is_refused = [](const std::string& statements) {
     return access_in(R"(using ByValue = std::map<int, SymbolicSet>;
-struct State { std::map<int, SymbolicSet> echoes; ByValue readies{}; std::array<ByValue, 2> phases;
+struct State { std::map<int, SymbolicSet> echoes; ByValue inits{}, acks = {}, readies{}; std::array<ByValue, 2> phases;
                std::map<int, std::map<int, SymbolicSet>> rounds; std::map<int, std::array<SymbolicSet, 2>> bits; };
 ByValue& echoes_of(State& state) { return state.echoes; }
 std::size_t kinds(State& state) { return state.rounds[0].size(); }
@@ -105,6 +105,9 @@ void handle(const Config& config, State& state, int value) {)" +
         "auto it = state.rounds.find(0); x = it->second[value].size() < it->second.size();",
         "decltype(state.echoes)& some = state.echoes; x = some[value].size() < std::size(some);",
         "x = echoes_of(state)[value].size() < state.echoes.size();",
+        "auto copy = state.echoes; x = copy[value].size() > copy.size();",
+        "auto old = std::exchange(state.echoes, {}); x = old[value].size() > old.size();",
+        "auto &one = state.echoes, &two = state.acks; x = two[value].size() > two.size();",
         "auto& heard = state.echoes; x = heard[value].size() < heard.size();"})
     EXPECT_TRUE(is_refused(code)) << code;
   for (const char* code :
