@@ -48,9 +48,13 @@ class SymbolicContext {
   }
   std::uint64_t choose(std::uint64_t bound) { return runtime->choose(bound); }
 
-  // A proof covers no restart, so nothing reads a record again.
+  // A proof covers no restart, so nothing reads a record again. But what was moved into it is gone from the state.
   template <class R = RecordType<P>>
-  void persist(R&&) {}
+  void persist([[maybe_unused]] R&& record) {
+    if constexpr (!std::is_reference_v<R>) {
+      [[maybe_unused]] const R taken(std::forward<R>(record));
+    }
+  }
   template <class... Values>
   void log(std::string_view, const Values&...) const {}
 

@@ -296,6 +296,7 @@ class Cpp(Case):
         line = "verify logged --spec agreement --spec integrity --spec validity --set parameters/"
         self.parley(0, line + "least=0", "up to t servers Byzantine")
         self.assertEqual(self.parley(1, line + "least=2")["agreement"], "violated")
+        self.assertNotEqual(self.parley((1, 3), line + "moves_log=true")["agreement"], "holds")
         self.assertNotEqual(self.parley((1, 3), line + "least=2 --set parameters/names_correct=false")["agreement"], "holds")
         self.edit("logged/logged.hpp", "kStandsLiars = true", "kStandsLiars = false")
         self.parley(0, line + "least=0", "up to t crashes")

@@ -12,6 +12,7 @@ struct Echo {
 };
 
 struct Log {
+  std::vector<Echo> echoed;
   bool has_delivered = false;
 };
 inline void apply(Log& log, const Log& record) {
@@ -24,11 +25,11 @@ struct Protocol {
     ProcessId sender{0};
     Count least = 0;  // in place of a quorum, unless it is 0
     bool names_correct = true;
+    bool moves_log = false;  // which empties it, but only at a size that no run after a proof has
   };
   struct State {
     std::array<ProcessSet, 2> echoes;
-    bool has_echoed = false;
-    bool has_delivered = false;
+    Log log;
   };
   using Durable = Log;
   using Record = Log;
@@ -38,7 +39,7 @@ struct Protocol {
   static constexpr std::string_view kName = "logged";
   static constexpr bool kStandsLiars = true;
 
-  static State initial(const Config&, ProcessId, const Durable& durable) { return {{}, false, durable.has_delivered}; }
+  static State initial(const Config&, ProcessId, const Durable& durable) { return {{}, durable}; }
   static std::optional<ConfigProblem> validate(const Config& config) { return check_resilience(config.n, config.t, 3); }
   static Problem problem(const Config& config, const ProcessSet& correct) {
     Problem monitor;
@@ -55,13 +56,15 @@ struct Protocol {
                          Context<Protocol>& context) {
     ProcessSet& alike = state.echoes[echo.bit];
     alike.insert(from);
-    if (from == config.sender && !std::exchange(state.has_echoed, true)) {
+    if (from == config.sender && state.log.echoed.empty()) {
+      state.log.echoed.push_back(echo);
+      if (config.moves_log && config.t > 1) context.persist(std::move(state.log));
       context.broadcast(echo);
       alike.insert(context.self());
     }
-    if (state.has_delivered || alike.size() < (config.least != 0 ? config.least : config.n - config.t)) return;
-    state.has_delivered = true;
-    context.persist(Durable{true});
+    if (state.log.has_delivered || alike.size() < (config.least != 0 ? config.least : config.n - config.t)) return;
+    state.log.has_delivered = true;
+    context.persist(state.log);
     context.emit(Output{echo.bit});
   }
 };
