@@ -150,8 +150,11 @@ void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, Ve
                                                : "some requests, or all, were never done"});
   for (const std::string& output : loaded.missed_kills)
     add_missed_faults({fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
-  if (!loaded.missed_kills.empty() && !is_store(store))  // as on real nodes
-    result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, "simulated: a planned kill was still to come"});
+  if (loaded.has_missed_restart)
+    add_missed_faults({"the restart after a kill did not happen before the run ended"}, result);
+  if ((!loaded.missed_kills.empty() || loaded.has_missed_restart) && !is_store(store))  // as on real nodes
+    result.verdicts.push_back(
+        {"cluster", Verdict::kUnknown, 0, "simulated: a planned kill or restart was still to come"});
 }
 
 void add_caveats(const Experiment& store, const LoadedRun& run, const Utilisation& used, VerbResult& result) {

@@ -22,6 +22,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
         servers_(store.n),
         processes_(process_count(config)),
         most_steps_(plan.repeats_real_run ? plan.load.max_steps : UINT64_MAX),
+        ends_before_(plan.ends_before),
         nanos_per_part_(static_cast<double>(store.deploy.tick_ms)),
         armed_kills_(store.deploy.kills),
         is_durable_(config.honest.table().facts.has_durable),
@@ -32,24 +33,21 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
     if (store.churn && store.churn->downtime)
       store.churn->processes.for_each([this](ProcessId process) { last_return_[process] = HUGE_VAL; });
+    const double longest_wait = plan.offer && !plan.repeats_real_run ? static_cast<double>(store.deploy.seconds) : 0;
+    const double end = 1e9 * std::max(plan.load.warm_up + plan.load.seconds, longest_wait);
     for (const faults::CrashFault& crash : store.faults.crashes) {
+      const double time = 1e9 * seconds_at(store, crash.restart_at_tick.value_or(crash.at_tick).count);
+      if (time < end) last_fault_ = std::max(last_fault_, time);
       if (!crash.restart_at_tick) continue;
-      const double seconds = seconds_at(store, crash.restart_at_tick->count);
-      last_return_[crash.process] = 1e9 * seconds;  // those of one process are in order
-      if (seconds < plan.load.warm_up + plan.load.seconds) last_revival_[crash.process] = 1e9 * seconds;
+      last_return_[crash.process] = time;  // those of one process are in order
+      if (time < end) last_revival_[crash.process] = time;
     }
   }
 
   LoadedRun run() {
     LoadedRun result{.run = simulation_.run(*this)};
     result.surprises = surprises_;
-    for (const ProcessId id : crashed_) {
-      if (!is_up(id)) continue;
-      result.surprises.push_back({id, Ticks{1}, Ticks{2}});
-      // The monitor should not have heard this last moment. What the others break in it, they break again.
-      result.run.broken = {};
-      result.run.ending = sim::Ending::kFulfilled;
-    }
+    result.surprised_at = surprised_at_;
     result.kills = kills_;
     if (is_measured()) result.figures = figures();
     result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;
@@ -57,6 +55,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     for (const Kill& kill : armed_kills_) result.missed_kills.push_back(kill.on_output);
     for (const auto& [time, plan] : planned_)
       if (plan.first.kind == sim::Agenda::Kind::kCrash) result.missed_kills.push_back(plan.second);
+    result.has_missed_restart = !planned_.empty() && result.missed_kills.empty();
     // Work counts when it is queued, so it can exceed the time.
     const auto rate = [&](std::uint64_t amount) {
       return static_cast<double>(amount) / static_cast<double>(now_ - begin_ + 1);
@@ -90,20 +89,24 @@ class LoadDriver : public sim::Driver<LoadedStore> {
 
   std::uint64_t act(std::uint64_t now) final {
     if (!is_measured()) now_ = now;
+    last_act_ = now;
+    if (!surprises_.empty()) surprised_at_ = now;  // planned crashes come before the steps of their time, kills after
     while (surprises_.empty() && !planned_.empty() && planned_.begin()->first <= nanos_of(now))
       carry_out(planned_.extract(planned_.begin()).mapped().first, nanos_of(now));
+    note_restarts(now);
+    if (!surprises_.empty()) return now;
     if (has_begun() && spent_before_.empty()) {
       begin_ = now;
       for (ProcessId id{0}; id.value < processes_; ++id.value) spent_before_.push_back(spent_by(id));
     }
     double wake = ask(nanos_of(now));
     if (!planned_.empty()) wake = std::min(wake, planned_.begin()->first);
-    return static_cast<std::uint64_t>(std::ceil(wake / nanos_per_part_));
+    return std::min(static_cast<std::uint64_t>(std::ceil(wake / nanos_per_part_)), ends_before_ - 1);
   }
 
   bool is_done() const final {
     return (is_measured() && !awaits_properties()) || simulation_.steps() > most_steps_ || !surprises_.empty() ||
-           std::ranges::any_of(crashed_, [this](ProcessId id) { return is_up(id); });
+           last_act_ + 1 >= ends_before_;
   }
   const std::uint32_t& progress() const { return simulation_.progress(); }
 
@@ -117,6 +120,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   virtual bool awaits_properties() const { return false; }
   virtual LoadFigures figures() const = 0;
 
+  // The time of the last crash or restart that is known to come.
+  double last_fault() const { return last_fault_; }
   double nanos_of(std::uint64_t time) const { return static_cast<double>(time) * nanos_per_part_; }
 
   sim::Simulation<LoadedStore> simulation_;
@@ -135,7 +140,13 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     return {processors.time_working(server), processors.time_syncing(server), simulation_.bytes_sent(server)};
   }
 
-  bool is_up(ProcessId id) const { return simulation_.local(id).up; }
+  void note_restarts(std::uint64_t now) {
+    for (const ProcessId id : crashed_) {
+      if (!simulation_.local(id).up) continue;
+      surprises_.push_back({id, Ticks{1}, Ticks{2}});
+      surprised_at_ = now;
+    }
+  }
 
   bool is_planned(ProcessId process, sim::Agenda::Kind kind) const {
     return std::ranges::any_of(planned_, [&](const auto& due) {
@@ -151,6 +162,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     if (kill == armed_kills_.end()) return;
     const auto plan = [&](std::uint64_t after_ms, sim::Agenda::Kind kind) {
       planned_.insert({time + 1e6 * static_cast<double>(after_ms), {{0, server, kind}, kill->on_output}});
+      last_fault_ = std::max(last_fault_, planned_.rbegin()->first);
     };
     plan(kill->after_ms, sim::Agenda::Kind::kCrash);
     if (kill->restart_after_ms) plan(kill->after_ms + *kill->restart_after_ms, sim::Agenda::Kind::kRestart);
@@ -165,6 +177,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   std::uint64_t most_steps_;
+  std::uint64_t ends_before_;
   double nanos_per_part_;  // a tick has as many parts as a millisecond has nanoseconds
   std::vector<Kill> armed_kills_;
   std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
@@ -173,10 +186,13 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   ProcessSet heard_until_restart_;
   std::vector<ProcessId> crashed_;            // among those
   std::map<ProcessId, double> last_return_;   // after churn or a planned crash
-  std::map<ProcessId, double> last_revival_;  // a planned restart during the load, which also undoes a kill
+  std::map<ProcessId, double> last_revival_;  // a planned restart before the end, which also undoes a kill
   bool is_killing_ = false;
   std::vector<TimedEvent> kills_;
   std::vector<faults::CrashFault> surprises_;
+  std::optional<std::uint64_t> surprised_at_;
+  double last_fault_ = 0;
+  std::uint64_t last_act_ = 0;
   std::uint64_t now_ = 0;
   std::uint64_t begin_ = 0;  // of the load
   std::vector<Spent> spent_before_;

@@ -19,6 +19,8 @@ namespace parley::cli::hosts {
 namespace {
 
 constexpr double kNever = std::numeric_limits<double>::infinity();
+// As on real nodes, a process that returns has its first exchanges before the run may end.
+constexpr double kSecondsAfterRestart = 0.3;
 
 class StoreDriver final : public LoadDriver {
  public:
@@ -148,14 +150,16 @@ class OfferDriver final : public LoadDriver {
     }
     has_time_left_ = now + 1 < limit_;
     may_relapse_ = may_relapse_ || has_settling(table_.facts.properties, simulation_.monitor().unfulfilled());
-    return limit_;
+    const double recovered = last_fault() + 1e9 * kSecondsAfterRestart;
+    awaits_faults_ = now + 1 < recovered && last_fault() > 0;
+    return awaits_faults_ ? std::min(limit_, recovered) : limit_;
   }
 
   bool has_begun() const override { return true; }
   bool is_measured() const override { return is_measured_; }
   // As a real run does, so that a channel settles, and the properties about that are tested.
   bool awaits_properties() const override {
-    return has_time_left_ && (may_relapse_ || !simulation_.monitor().unfulfilled().empty());
+    return has_time_left_ && (may_relapse_ || awaits_faults_ || !simulation_.monitor().unfulfilled().empty());
   }
 
   LoadFigures figures() const override {
@@ -188,6 +192,7 @@ class OfferDriver final : public LoadDriver {
   std::map<ProcessId, Taker> takers_;
   std::map<ProcessId, std::vector<TimedRequest>> ends_;
   bool may_relapse_ = false;  // so the first moment at which all properties are fulfilled shows nothing
+  bool awaits_faults_ = false;
   bool is_measured_ = false;
   bool has_time_left_ = true;
 };
@@ -290,14 +295,21 @@ LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint
     const faults::FaultPlan expected = expected_faults(store, seen, expects_all);
     LoadedRun result = run_expecting(expected, store, plan, seed, stop);
     const bool is_whole = result.surprises.empty();
-    if (!is_whole && (result.run.broken.bits & result.judged.bits) != 0) result.run.ending = sim::Ending::kViolation;
+    const auto is_broken = [&] { return (result.run.broken.bits & result.judged.bits) != 0; };
+    const std::vector<faults::CrashFault> surprises = result.surprises;
+    if (result.surprised_at && is_broken()) {  // the monitor has heard that last moment with a wrong idea of it
+      LoadPlan shorter = plan;
+      shorter.ends_before = *result.surprised_at;
+      result = run_expecting(expected, store, shorter, seed, stop);
+    }
+    if (!is_whole && is_broken()) result.run.ending = sim::Ending::kViolation;
     if (is_whole || result.run.ending == sim::Ending::kViolation || stop) {
       const std::size_t churned = has_durable_churn(store) ? 0 : expected.churned.size();
       for (const faults::CrashFault& crash : expected.crashes) crashed.insert(crash.process);
       if (judges_until_crashes && expects_all) result.crashed = crashed.size() + churned;
       return result;
     }
-    seen.insert(seen.end(), result.surprises.begin(), result.surprises.end());
+    seen.append_range(surprises);
   }
 }
 

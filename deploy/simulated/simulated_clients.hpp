@@ -18,10 +18,11 @@ namespace parley::cli::hosts {
 
 struct LoadPlan {
   LoadSection load;
-  bool has_fixed_length = false;    // measures `seconds`, as a real run does; otherwise until a steady state
-  double tolerance = 0.05;          // of a steady state, see relative_uncertainty()
-  bool repeats_real_run = false;    // it has the arrivals of the real generator, and is given up at `max_steps`
-  std::optional<Offer> offer = {};  // in place of a store's clients; its length is fixed
+  bool has_fixed_length = false;           // measures `seconds`, as a real run does; otherwise until a steady state
+  double tolerance = 0.05;                 // of a steady state, see relative_uncertainty()
+  bool repeats_real_run = false;           // it has the arrivals of the real generator, and is given up at `max_steps`
+  std::optional<Offer> offer = {};         // in place of a store's clients; its length is fixed
+  std::uint64_t ends_before = UINT64_MAX;  // a time of the simulator
 };
 
 struct LoadFigures {

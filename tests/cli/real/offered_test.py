@@ -116,6 +116,26 @@ class Simulated(RealCase):
             numbered["faults"] = {"crashes": [{"process": 0, "at_tick": tick, "restart_at_tick": tick + 30}]}
             self.result(status, f"load --source {source}", numbered)
 
+    def slots(self, status, crashes, kills=(), **parameters):
+        slots = {"protocol": "slots", "n": 3, "t": 2, "parameters": parameters, "properties": ["exclusion", "sane"]}
+        slots |= simulated(20, 1.8, processes=[2]) | {"deploy": {"tick_ms": 10, "kills": list(kills)}}
+        slots["faults"] = {"crashes": [dict(zip(("process", "at_tick", "restart_at_tick"), crash)) for crash in crashes]}
+        self.result(status, f"load --source {HERE}/slots.py", slots)
+
+    def test_a_crash_comes_before_the_steps_of_its_tick(self):
+        for tick in (99, 100, 101):
+            self.slots(int(tick > 100), [(0, tick)], overstays=50)
+            self.slots(1, [(0, 50, 100), (1, tick, 150)], overstays=-1, breaks_at=70)
+            self.assertEqual(self.verdicts["sane"], "violated")
+
+    def test_a_load_waits_for_a_restart(self):
+        kill = {"on_output": "OfferedRequest", "after_ms": 1900, "restart_after_ms": 2000}
+        self.slots(1, [], [kill], overstays=-1, throws_from=1)
+        self.slots(1, [(0, 50, 400)], overstays=-1, throws_from=1)
+        self.slots(0, [(0, 50, 400)], overstays=-1)
+        self.slots(3, [], [kill | {"restart_after_ms": 60000}], overstays=-1, throws_from=1)
+        self.assertIn("the restart after a kill did not happen", self.said)
+
     def test_each_kill_takes_an_output_of_its_own(self):
         for leaders, status in ((1, 0), (2, 3)):
             kills = [{"on_output": "LeaderElected", "after_ms": 1500}] * leaders
