@@ -87,22 +87,42 @@ std::optional<std::string> add_safety(const Experiment& experiment, const VerbRe
   return added;
 }
 
-// If a violation shows only before a crash, a simulation has cut its trace there already.
-void add_evidence_of_simulation(const Experiment& experiment, const world::Trace& trace,
-                                VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
+using Replay = VerbResult (*)(const Experiment&, const world::Trace&);
+
+// Of a simulated run, as if no fault were planned from this tick on.
+VerbResult replay_before(std::uint64_t tick, const Experiment& experiment, world::Trace prefix, Replay replay) {
   using Running = faults::Mixed<Erased>;
+  const Running::Config config(honest_config<Erased>(experiment), experiment.faults);
+  Experiment earlier = experiment;
+  earlier.faults = Running::plan_before(config, tick);
+  prefix.violation.clear();
+  prefix.failure.reset();
+  cut_before(experiment, earlier.faults, Running::correct_under(config, earlier.faults), tick, prefix);
+  return replay(earlier, prefix);
+}
+
+// If a violation shows only before a crash, a simulation has cut its trace there already.
+void add_evidence_of_simulation(const Experiment& experiment, const world::Trace& trace, Replay replay,
+                                VerbResult& result) {
   for (const std::uint64_t tick : trusted_ticks(experiment, facts_in(experiment))) {
     if (std::ranges::none_of(result.verdicts, is_untested)) return;
-    const Running::Config config(honest_config<Erased>(experiment), experiment.faults);
-    Experiment earlier = experiment;
-    earlier.faults = Running::plan_before(config, tick);
-    world::Trace prefix = trace;
-    prefix.violation.clear();
-    prefix.failure.reset();
-    cut_before(experiment, earlier.faults, Running::correct_under(config, earlier.faults), tick, prefix);
-    VerbResult found = replay(earlier, prefix);
+    VerbResult found = replay_before(tick, experiment, trace, replay);
     std::erase_if(found.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kHolds; });
     add_safety(experiment, found, "", result);
+  }
+}
+
+// A process whose crash is planned after the end of a simulation owes progress like any other.
+void doubt_progress(const Experiment& experiment, const world::Trace& trace, Replay replay, VerbResult& result) {
+  const auto is_late = [&](const faults::CrashFault& crash) { return crash.at_tick.count > experiment.max_ticks; };
+  if (!trace.violation.empty() || std::ranges::none_of(experiment.faults.crashes, is_late)) return;
+  const VerbResult found = replay_before(experiment.max_ticks + 1, experiment, trace, replay);
+  for (const PropertyInfo& property : find_protocol(experiment).properties) {
+    const auto verdict = std::ranges::find(result.verdicts, property.name, &PropertyVerdict::property);
+    const auto other = std::ranges::find(found.verdicts, property.name, &PropertyVerdict::property);
+    if (!is_liveness(property.kind) || verdict == result.verdicts.end() || other == found.verdicts.end()) continue;
+    if (verdict->verdict == Verdict::kHolds && other->verdict != Verdict::kHolds)
+      *verdict = {verdict->property, Verdict::kUnknown, verdict->seconds, "not for a process whose crash never came"};
   }
 }
 
@@ -216,7 +236,10 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
 
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
-  if (trace.engine == "simulate") return add_evidence_of_simulation(experiment, trace, replay, result);
+  if (trace.engine == "simulate") {
+    add_evidence_of_simulation(experiment, trace, replay, result);
+    doubt_progress(experiment, trace, replay, result);
+  }
   if (trace.engine != "node") return;
   const ProtocolEntry& entry = find_protocol(experiment);
   EndsOfTrust crashed;

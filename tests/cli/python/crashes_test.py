@@ -281,6 +281,7 @@ class Crashes(Case):
         for silent, status in [(3, 3), (4, 0)]:
             self.write("elected.py", ELECTED.replace("self.emit(0)", f"self.id == {silent} or self.emit(0)"))
             self.check(status, "elected", [{"process": 3, "at_tick": 5000}], max_ticks=500)
+            self.parley(status, "replay out/simulate.trace.jsonl --source elected.py")
 
     def test_a_final_kill_is_recorded_beside_a_planned_crash_that_never_comes(self):
         self.write("restarted.py", RESTARTED.replace("has_lead: bool", "has_lead: bool\n    term: Durable[int]"))
