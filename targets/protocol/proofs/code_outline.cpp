@@ -43,6 +43,7 @@ CodeOutline::CodeOutline(std::span<const PlacedToken> tokens) {
   std::size_t end_of_block = 0;  // the outermost one that is no namespace
   for (std::size_t at = 0; at < tokens_.size(); ++at) {
     if (is_among(word(at - 1), " struct class enum using typename ")) constants_.insert(word(at));
+    if (is_among(word(at - 1), " struct class using typename ") && is_name(word(at))) note_handle(at);
     if (word(at) == "{" && at > end_of_block && !opens_namespace(at)) end_of_block = partner(at);
     if (word(at) == "(") note_function(at - 1, at, at > end_of_block && word(at - 2) != "::");
     if (word(at) == "[" && word(at - 1) == "=") note_function(at - 2, arguments_of(partner(at)), false);
@@ -96,9 +97,30 @@ bool CodeOutline::has_open_parameter(const Function& function) const {
   bool is_const = false;
   for (std::size_t at = function.parameters; at < partner(function.parameters); ++at) {
     is_const = word(at) == "const" || (is_const && word(at) != ",");
-    if (!is_const && is_among(word(at), " & && * span auto ")) return true;
+    if ((!is_const && is_among(word(at), " & && * ")) || may_refer(at)) return true;
   }
   return false;
+}
+
+// Whether this token makes a type one through which a const value can write.
+bool CodeOutline::may_refer(std::size_t at) const {
+  return handles_.contains(word(at)) || word(at).ends_with("iterator") ||
+         (is_among(word(at), " & * ") && is_among(word(at + 1), " > , "));
+}
+
+// `name` follows struct, class, using or typename. The members' functions and parameters do not count.
+void CodeOutline::note_handle(std::size_t name) {
+  if (word(name - 1) != "using" && is_among(word(name + 1), " , > = ")) handles_.insert(word(name));  // of a template
+  for (std::size_t at = name + 1, end = SIZE_MAX; at < std::min(end, tokens_.size()); ++at) {
+    if (end == SIZE_MAX && is_among(word(at), " ; ) ")) return;
+    if (word(at) == "{" && end == SIZE_MAX) {
+      end = partner(at);
+    } else if (is_among(word(at), " { ( ")) {
+      at = partner(at);
+    } else if (word(at + 1) != "(" && word(at + 2) != "(" && (may_refer(at) || is_among(word(at), " & * mutable "))) {
+      handles_.insert(word(name));
+    }
+  }
 }
 
 bool CodeOutline::may_write(const Function& function) const {

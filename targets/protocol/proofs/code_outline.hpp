@@ -53,6 +53,8 @@ class CodeOutline {
   void note_symbolic_names(std::size_t type);
   bool opens_namespace(std::size_t brace) const;
   bool has_open_parameter(const Function& function) const;
+  bool may_refer(std::size_t at) const;
+  void note_handle(std::size_t name);
   bool may_write(const Function& function) const;
   bool is_declared_at(std::size_t at) const;
   Declaration declaration_of(std::size_t use) const;
@@ -63,6 +65,9 @@ class CodeOutline {
   std::vector<std::size_t> partners_;
   std::vector<Function> functions_;
   std::set<std::string_view> writers_;
+  // Types that may hold a reference.
+  std::set<std::string_view> handles_{"auto",     "decltype",     "span",       "subrange",  "reference_wrapper",
+                                      "function", "function_ref", "unique_ptr", "shared_ptr"};
   std::set<std::string_view> symbolic_{"size", "count", "self"};
   std::set<std::string_view> symbolic_types_{"SymbolicCount", "SymbolicId", "auto"};
   std::set<std::string_view> constants_;  // with the types, and the functions that see only their parameters

@@ -23,7 +23,7 @@ MapUses::MapUses(const CodeOutline& code) : code_(code) {
     has_own_subscript_ |= word(at) == "operator" && word(at + 1) == "[";
   }
   if (maps_.empty()) return;
-  if (std::ranges::max(maps_ | std::views::values) > 1) maps_["second"] = kEndless;
+  if (std::ranges::max(maps_ | std::views::values) > 1) maps_["first"] = maps_["second"] = kEndless;
   for (const std::size_t at : all)
     if (open_types_.contains(word(at)) && (word(at) != ")" || word(code.partner(at) - 1) == "decltype")) note_open(at);
   spread(adders_, &MapUses::adds_key);
@@ -35,7 +35,7 @@ void MapUses::note_declared(std::size_t type) {
   std::size_t first = type;
   std::size_t levels = types_.at(word(type));
   for (; first > 0 && !is_among(word(first - 1), " ; { } ( > & "); --first)
-    levels += is_among(word(first - 1), " map unordered_map array vector deque ") ? 1U : 0U;
+    levels += is_among(word(first - 1), " map unordered_map array vector deque pair ") ? 1U : 0U;
   if (word(first) == "using" && word(first + 2) == "=") types_[word(first + 1)] = levels;
   Levels& declared = word(first) == "typedef" ? types_ : maps_;
   int depth = 0;

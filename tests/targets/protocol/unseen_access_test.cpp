@@ -77,6 +77,23 @@ TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
     EXPECT_FALSE(access_in_handler(code)) << code;
 }
 
+TEST(UnseenAccess, AConstParameterMayHoldAReference) {
+  const auto is_refused = [](const std::string& before, const std::string& parameter) {
+    return access_in(
+               "struct State { SymbolicSet votes; };" + before + " bool add(" + parameter +
+               " to) { return to.votes.insert({}); } void f(State& state) { x = add(state) + state.votes.size(); }")
+        .has_value();
+  };
+  EXPECT_TRUE(is_refused("struct Env { SymbolicSet& votes; };", "const Env&"));
+  EXPECT_TRUE(is_refused("struct Env { State* state; }; struct Outer { int a{1}; Env env; };", "Outer"));
+  EXPECT_TRUE(is_refused("using Env = std::tuple<State&>;", "const Env&"));
+  EXPECT_TRUE(is_refused("template <class T>", "const T&"));
+  EXPECT_TRUE(is_refused("", "std::vector<State>::iterator"));
+  EXPECT_FALSE(is_refused("", "State"));
+  EXPECT_FALSE(
+      is_refused("struct Copy { SymbolicSet votes; const SymbolicSet& of(State& a) { return a.votes; } };", "Copy"));
+}
+
 TEST(UnseenAccess, AnOperandMayNotAddAKeyThatAnotherSees) {
   const auto is_refused = [](const std::string& statements) {
     return access_in(R"(using ByValue = std::map<int, SymbolicSet>;
@@ -105,6 +122,7 @@ void handle(const Config& config, State& state, int value) {)" +
         "auto it = state.rounds.find(0); x = it->second[value].size() < it->second.size();",
         "decltype(state.echoes)& some = state.echoes; x = some[value].size() < std::size(some);",
         "x = echoes_of(state)[value].size() < state.echoes.size();",
+        "std::pair<ByValue, ByValue> two; x = two.first[value].size() > two.first.size();",
         "auto copy = state.echoes; x = copy[value].size() > copy.size();",
         "auto old = std::exchange(state.echoes, {}); x = old[value].size() > old.size();",
         "auto &one = state.echoes, &two = state.acks; x = two[value].size() > two.size();",
