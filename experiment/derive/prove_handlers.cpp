@@ -9,6 +9,7 @@
 #include "checker/derive/witness.hpp"
 #include "experiment/derive/real_runs.hpp"
 #include "experiment/engines/scope.hpp"
+#include "experiment/modules/hosted.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
 
@@ -19,6 +20,8 @@ namespace {
 constexpr std::uint64_t kRunsAfterCounterexample = 150;
 // Enough to execute most lines, and to send integers that the proof does not cover.
 constexpr std::uint64_t kRunsAfterProof = 40;
+// Two builds of C++ may count differently, which the quorums of t = 1 often hide. These take a tenth of a second.
+constexpr std::uint64_t kCompiledRunsAfterProof = 200;
 // Other counterexamples are a convenience, and mostly take milliseconds.
 constexpr double kSecondsForAnother = 5;
 // Ties and a process's own vote make small instances special, so that their counterexamples may be false ones.
@@ -304,16 +307,22 @@ class HandlerProver {
     }
   }
 
+  Size least_size(std::int64_t t) const {
+    const derive::Vocabulary& words = proof_.derivation->vocabulary;
+    Size least{std::max<std::int64_t>(words.resilience, 1) * t + 1, t};
+    for (const derive::Who name : words.names) least.n = std::max<std::int64_t>(least.n, name + 1);
+    return least;
+  }
+
   // A symbolic value may allow what Python refuses, and a run may leave the scope. No proof stands beside such a run.
   void try_proofs_on_code() {
-    const derive::Vocabulary& words = proof_.derivation->vocabulary;
     std::vector<std::string> proved;
     for (const PropertyVerdict& verdict : result_.verdicts)
       if (verdict.verdict == Verdict::kHolds) proved.push_back(verdict.property);
     if (proved.empty()) return;
-    Size least{std::max<std::int64_t>(words.resilience, 1) + 1, 1};
-    for (const derive::Who name : words.names) least.n = std::max<std::int64_t>(least.n, name + 1);
-    std::optional<VerbResult> finding = runs_.attack(least, proved, kRunsAfterProof);
+    std::optional<VerbResult> finding = runs_.attack(least_size(1), proved, kRunsAfterProof);
+    if (!finding && hosted_protocol() == nullptr)
+      finding = runs_.attack(least_size(2), proved, kCompiledRunsAfterProof);
     if (!finding) return;
     const std::string violated = finding->traces.front().trace.violation;
     if (convict(*std::move(finding), result_)) verdict_on(violated, result_).note += ", which the automaton lacks";

@@ -135,6 +135,7 @@ std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path&
 world::Scope scope_of_compiled_handlers(const Experiment& experiment) {
   world::Scope scope;
   scope.limit("overflow", true, "n up to a million, where no Count overflows");
+  scope.limit("order", true, "the order of operands, which C++ leaves open, is only scanned for effects");
   scope.limit("apply", loaded_module(experiment.protocol).table->facts.has_records,
               "apply is not followed, so a failure in it may be missed");
   return scope;
