@@ -5,6 +5,7 @@
 #include <map>
 
 #include "deploy/simulated/loaded_simulation.hpp"
+#include "deploy/simulated/offer_report.hpp"
 #include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/kill_outputs.hpp"
@@ -33,8 +34,9 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
     if (store.churn && store.churn->downtime)
       store.churn->processes.for_each([this](ProcessId process) { last_return_[process] = HUGE_VAL; });
-    const double longest_wait = plan.offer && !plan.repeats_real_run ? static_cast<double>(store.deploy.seconds) : 0;
-    const double end = 1e9 * std::max(plan.load.warm_up + plan.load.seconds, longest_wait);
+    double end = 1e9 * (plan.load.warm_up + plan.load.seconds);
+    if (plan.offer && !plan.repeats_real_run)
+      end = std::max(end + 1e9 * kSecondsToDecide, 1e9 * static_cast<double>(store.deploy.seconds));
     for (const faults::CrashFault& crash : store.faults.crashes) {
       const double time = 1e9 * seconds_at(store, crash.restart_at_tick.value_or(crash.at_tick).count);
       if (time < end) last_fault_ = std::max(last_fault_, time);
@@ -91,9 +93,11 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     if (!is_measured()) now_ = now;
     last_act_ = now;
     if (!surprises_.empty()) surprised_at_ = now;  // planned crashes come before the steps of their time, kills after
-    while (surprises_.empty() && !planned_.empty() && planned_.begin()->first <= nanos_of(now))
-      carry_out(planned_.extract(planned_.begin()).mapped().first, nanos_of(now));
     note_restarts(now);
+    while (surprises_.empty() && !planned_.empty() && planned_.begin()->first <= nanos_of(now)) {
+      carry_out(planned_.extract(planned_.begin()).mapped().first, nanos_of(now));
+      note_restarts(now);
+    }
     if (!surprises_.empty()) return now;
     if (has_begun() && spent_before_.empty()) {
       begin_ = now;

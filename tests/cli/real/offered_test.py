@@ -128,6 +128,13 @@ class Simulated(RealCase):
             self.slots(1, [(0, 50, 100), (1, tick, 150)], overstays=-1, breaks_at=70)
             self.assertEqual(self.verdicts["sane"], "violated")
 
+    def test_a_kill_comes_after_a_restart_of_its_tick(self):
+        for tick in (99, 100, 101):
+            uniform = {"protocol": "uniform", "n": 4, "t": 2, "parameters": {"differ": True}} | simulated(40, 2, processes=[2])
+            uniform["deploy"] = {"tick_ms": 10, "kills": [{"on_output": "Decided", "after_ms": 1000, "restart_after_ms": 0}]}
+            uniform["faults"] = {"crashes": [{"process": 3, "at_tick": 50, "restart_at_tick": tick}]}
+            self.result(1, f"load --source {HERE}/uniform.py", uniform)
+
     def test_a_load_waits_for_a_restart(self):
         kill = {"on_output": "OfferedRequest", "after_ms": 1900, "restart_after_ms": 2000}
         self.slots(1, [], [kill], overstays=-1, throws_from=1)
