@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "checker/derive/endless_steps.hpp"
+
 namespace parley::derive {
 namespace {
 
@@ -44,12 +46,19 @@ class RestFinder {
     return past;
   }
 
+  // A timer that is set again and again may never fire.
+  bool may_be_put_off(std::size_t here, const Input& due) const {
+    return due.kind == Input::Kind::kTimer && std::ranges::any_of(endless_, [&](const Transition* one) {
+             return one->source == here && has_effect(*one->path, Effect::Kind::kSetTimer, due.item);
+           });
+  }
+
   bool can_stay(std::size_t here) const {
     const Location& location = process_.locations[here];
     return location.stage == Location::Stage::kRunning && std::ranges::all_of(location.pending, [&](const Input& due) {
-             return std::ranges::any_of(process_.transitions, [&](const Transition& one) {
-               return one.source == here && one.target == here && one.path->input == due;
-             });
+             return may_be_put_off(here, due) || std::ranges::any_of(process_.transitions, [&](const Transition& one) {
+                      return one.source == here && one.target == here && one.path->input == due;
+                    });
            });
   }
 
@@ -92,6 +101,7 @@ class RestFinder {
   Arithmetic& arithmetic_;
   std::vector<std::map<std::size_t, const Path*>> into_;  // by target and source
   std::vector<CounterGroup> groups_ = counter_groups(words_);
+  std::vector<const Transition*> endless_ = endless_steps(process_, words_.is_byzantine);
   Rest made_;
 };
 

@@ -1,5 +1,7 @@
 """`verify` on handlers in Python: handlers_test.py PROGRAM [unittest options]."""
 
+import itertools
+import json
 import re
 import sys
 import unittest
@@ -89,6 +91,17 @@ class Handlers(Case):
                 self.assertLessEqual(set(verdicts), {wanted, "handlers_return"})
                 if name != "length_of_a_generator":  # only the runs after a proof show it
                     self.assertNotIn("automaton lacks", self.said)
+
+    def test_a_timer_that_is_set_again_without_end_is_not_relied_on(self):
+        cases = list(itertools.product((True, False), (True, False), ("first_ping", "any_ping", "second_ping", "beat")))
+        for is_byzantine, has_beats, extends in small_or_whole(cases[::3], cases):
+            is_endless = has_beats if extends == "beat" else extends != "first_ping" and (is_byzantine or has_beats)
+            with self.subTest(is_byzantine=is_byzantine, has_beats=has_beats, extends=extends):
+                self.write("deadline.py", (HERE / "protocols/deadline.py").read_text())
+                self.edit("deadline.py", "resilience = 3", f"resilience = 3\n    tolerates_byzantine = {is_byzantine}")
+                given = json.dumps({"has_beats": has_beats, "extends": extends})
+                self.parley((1, 3) if is_endless else 0, f"verify deadline.py --spec termination --set 'parameters={given}'")
+                self.assertNotIn("automaton lacks", self.said)
 
     def test_a_violation_has_the_smallest_size(self):
         self.edit("echo.py", "(self.n + self.t) // 2 + 1", "2 * self.t + 1")
