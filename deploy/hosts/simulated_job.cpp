@@ -150,6 +150,7 @@ void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, Ve
                                                : "some requests, or all, were never done"});
   for (const std::string& output : loaded.missed_kills)
     add_missed_faults({fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
+  if (loaded.has_idle_kill) add_missed_faults({"a kill did not happen, as its process was down"}, result);
   if (loaded.has_missed_restart)
     add_missed_faults({"the restart after a kill did not happen before the run ended"}, result);
   if ((!loaded.missed_kills.empty() || loaded.has_missed_restart) && !is_store(store))  // as on real nodes

@@ -58,6 +58,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     for (const auto& [time, plan] : planned_)
       if (plan.first.kind == sim::Agenda::Kind::kCrash) result.missed_kills.push_back(plan.second);
     result.has_missed_restart = !planned_.empty() && result.missed_kills.empty();
+    result.has_idle_kill = has_idle_kill_;
     // Work counts when it is queued, so it can exceed the time.
     const auto rate = [&](std::uint64_t amount) {
       return static_cast<double>(amount) / static_cast<double>(now_ - begin_ + 1);
@@ -174,6 +175,11 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   }
 
   void carry_out(const sim::Agenda::Plan& plan, double now) {
+    if (plan.kind == sim::Agenda::Kind::kCrash && !simulation_.local(plan.process).up) {  // as on real nodes
+      std::erase_if(planned_, [&](const auto& restart) { return restart.second.first.process == plan.process; });
+      has_idle_kill_ = true;
+      return;
+    }
     is_killing_ = plan.kind == sim::Agenda::Kind::kCrash;
     if (is_killing_) kills_.push_back({"crash", plan.process.value, now / 1e9});
     simulation_.inject(plan);
@@ -192,6 +198,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   std::map<ProcessId, double> last_return_;   // after churn or a planned crash
   std::map<ProcessId, double> last_revival_;  // a planned restart before the end, which also undoes a kill
   bool is_killing_ = false;
+  bool has_idle_kill_ = false;
   std::vector<TimedEvent> kills_;
   std::vector<faults::CrashFault> surprises_;
   std::optional<std::uint64_t> surprised_at_;

@@ -135,6 +135,11 @@ class Simulated(RealCase):
             uniform["faults"] = {"crashes": [{"process": 3, "at_tick": 50, "restart_at_tick": tick}]}
             self.result(1, f"load --source {HERE}/uniform.py", uniform)
 
+    def test_a_kill_revives_no_process_that_is_down(self):
+        kill = {"on_output": "OfferedRequest", "after_ms": 1000, "restart_after_ms": 100}
+        self.slots((0, 3), [(2, 50)], [kill], overstays=-1, throws_from=1)
+        self.assertIn("its process was down", self.said)
+
     def test_a_load_waits_for_a_restart(self):
         kill = {"on_output": "OfferedRequest", "after_ms": 1900, "restart_after_ms": 2000}
         self.slots(1, [], [kill], overstays=-1, throws_from=1)
