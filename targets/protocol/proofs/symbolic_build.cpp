@@ -111,7 +111,9 @@ class SymbolicBuild {
     const std::filesystem::file_time_type started = cache_.now();
     // With -fwhole-program, the object has only what a handler can reach. Without optimisation, each call has its line.
     const std::filesystem::path object = cache_.draft(key + ".o");
-    run_compiler({"-O0", "-g1", "-fwhole-program", "-ftoplevel-reorder", "-fsanitize-coverage=trace-cmp", "-include",
+    // The test of a divisor is a comparison, so the integer that makes it zero is seen even if the quotient is dropped.
+    run_compiler({"-O0", "-g1", "-fwhole-program", "-ftoplevel-reorder", "-fsanitize-coverage=trace-cmp",
+                  "-fsanitize=integer-divide-by-zero", "-fsanitize-trap=integer-divide-by-zero", "-include",
                   enums_header, "-MD", "-MT", "object", "-MF", cache_.draft(key + ".d"), "-c", entry, "-o", object,
                   fmt::format("-DPARLEY_HAS_LOOKUPS={}", has_lookups(text.view()))});
     refuse(unseen_access_in_code(text.view()));

@@ -2,6 +2,7 @@
 #include "checker/derive/remote.hpp"
 #include "experiment/command/experiment_of_command.hpp"
 #include "experiment/derive/prove_handlers.hpp"
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/hosted.hpp"
@@ -73,6 +74,7 @@ VerbOutcome verify_handlers(const VerbCall& call) {
     world::Scope scope = hosted == nullptr ? scope_of_compiled_handlers(experiment) : world::Scope();
     scope.limit("time_bounds", !experiment.attack.bounds.empty(), "not the bounds on time that /attack sets");
     add_scope(scope, result);
+    if (experiment.network.fifo) add_ignored_setting("/network/fifo had no effect: a proof covers any order", result);
     const std::string stem = "verify-" + experiment.protocol;
     result.files.push_back({stem + ".ta", proof.derivation->text});
     result.details["command"] = command.line;

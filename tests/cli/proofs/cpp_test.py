@@ -277,6 +277,13 @@ class Cpp(Case):
         self.parley(3, "verify demo", "declare both n and t as Count")
 
     @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    def test_a_division_by_zero_is_seen_although_its_quotient_is_dropped(self):
+        self.run_words(0, [PARLEY, "new", "demo"])
+        first = "    if (state.echoes[from]) return;"
+        self.edit("demo/demo.hpp", first, '    context.log("{}", 1000 / (config.value - value + 700));\n' + first)
+        self.assertNotIn("holds", self.parley((1, 3), "verify demo").values())
+
+    @unittest.skipUnless(IS_WHOLE, "a second compilation")
     def test_synchronous_rounds_are_refused(self):
         self.run_words(0, [PARLEY, "new", "demo"])
         name = "  static constexpr std::string_view kName"

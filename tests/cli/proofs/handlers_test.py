@@ -103,6 +103,9 @@ class Handlers(Case):
                 self.parley((1, 3) if is_endless else 0, f"verify deadline.py --spec termination --set 'parameters={given}'")
                 self.assertNotIn("automaton lacks", self.said)
 
+    def test_ordered_links_are_named_as_ignored(self):
+        self.parley(0, "verify echo.py --spec integrity --set network/fifo=true", "/network/fifo had no effect")
+
     def test_a_violation_has_the_smallest_size(self):
         self.edit("echo.py", "(self.n + self.t) // 2 + 1", "2 * self.t + 1")
         verdicts = self.parley(1, "verify echo.py")
