@@ -140,6 +140,15 @@ class Simulated(RealCase):
         self.slots((0, 3), [(2, 50)], [kill], overstays=-1, throws_from=1)
         self.assertIn("its process was down", self.said)
 
+    def test_a_crash_takes_back_no_message_that_came_before_an_output(self):
+        rounds = {"protocol": "coordinator", "n": 4, "t": 1, "processing": {"send": 2}}
+        rounds["faults"] = {"crashes": [{"process": 0, "at_tick": 11}]}
+        self.result(0, f"simulate --source {HERE}/coordinator.py", rounds)
+        send, decide = "self.broadcast(Estimate(self.estimate))", "self.emit(self.estimate)"
+        text = (HERE / "coordinator.py").read_text()
+        (self.folder / "coordinator.py").write_text(text.replace(decide, "").replace(send, f"{decide}; {send}"))
+        self.result(1, "simulate --source coordinator.py", rounds)
+
     def test_a_load_waits_for_a_restart(self):
         kill = {"on_output": "OfferedRequest", "after_ms": 1900, "restart_after_ms": 2000}
         self.slots(1, [], [kill], overstays=-1, throws_from=1)
