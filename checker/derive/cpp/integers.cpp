@@ -313,7 +313,10 @@ class Lister {
     const Gap rest = members == 0 ? gap : gap.after(members - 1);
     const Integers others = without(rest, members == 0 ? first : covered);
     const std::size_t listed = lessons_.listed.size();
-    const Extent extent = search_once(rest, others);
+    Extent extent = search_once(rest, others);
+    // Behind a bound, only two different integers of the gap show what the code makes of their difference.
+    if (members > 0 && lessons_.listed.size() == listed && !search_once(gap.after(members), covered).is_whole)
+      extent.is_whole = false;
     const bool is_of_byte = gap.low >= 0 && gap.high <= UINT8_MAX && ranges_.contains({0, gap.high});  // needs no bound
     if (rest.span() < 3 || lessons_.listed.size() > listed) return extent.is_whole;
     const std::size_t budget = code_.has_lookups ? kMostPathsWithLookups : kMostPathsForTable;

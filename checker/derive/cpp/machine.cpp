@@ -243,7 +243,9 @@ bool Machine::follow(Step& step, Item control) {
       discard(after, *failure);
       if (failure->kind == Failure::Kind::kHang) throw places.obstacle_at(path.place, "the handler does not return");
       path.ending = Path::Ending::kThrows;
-      path.problem = fmt::format("on some path the handler {}; rule that out with `if`", failure->text);
+      const bool is_trap = failure->text.ends_with("SIGILL");  // the build's test of a divisor
+      path.problem = fmt::format("on some path the handler {}; rule that out with `if`",
+                                 is_trap ? "divides by zero, or traps" : failure->text);
     }
   }
   if (step.refusal) {

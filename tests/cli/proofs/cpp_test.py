@@ -87,6 +87,7 @@ UNSAFE_WAYS = {
     "in_table": claims_to_leader(5),
     "in_mask": claims_to_leader(10),
     "in_classes": claims_to_leader(2),
+    "by_difference": claims_to_leader(20, 120),
     "in_clamp": claims_to_leader(2),
     "by_remainder": claims_to_leader(4),
     "flag_below_bound": claims_to_leader(4096),
@@ -148,7 +149,9 @@ class Cpp(Case):
         properties = properties or ONE_STAGE + ["totality"] * parameters["has_readies"]
         self.experiment = {"protocol": "broadcasts", "n": 4, "t": 1, "parameters": parameters, "properties": properties}
         options = [f"--set=parameters={json.dumps(parameters)}", *(f"--spec={name}" for name in properties)]
-        return self.parley(status, shlex.join(["verify", str(source), f"--timeout={seconds}", *options]), *texts)
+        verdicts = self.parley(status, shlex.join(["verify", str(source), f"--timeout={seconds}", *options]), *texts)
+        self.assertNotIn("automaton lacks", self.said)  # the runs after a proof must not cover up for it
+        return verdicts
 
     def notes(self):
         return {one["property"]: one.get("note", "") for one in self.result["verdicts"]}
@@ -186,7 +189,9 @@ class Cpp(Case):
         self.assertNotEqual(self.parley((1, 3), "verify demo --spec validity --set n=6")["validity"], "holds")
 
     def verify_way(self, status, way, name="safety", source=CLAIMS):
-        return self.parley(status, f"verify '{source}' --spec {name} --set n=6 --set parameters/way={way} --timeout 600")[name]
+        verdict = self.parley(status, f"verify '{source}' --spec {name} --set n=6 --set parameters/way={way} --timeout 600")[name]
+        self.assertNotIn("automaton lacks", self.said)
+        return verdict
 
     def show_flaw(self, way, steps, name="safety", source=CLAIMS):
         head = ["set protocol=claims", "set n=11", "set t=2", f"set parameters/way={way}", f'set properties=["{name}"]']
@@ -194,7 +199,7 @@ class Cpp(Case):
         self.parley(1, f"test flaw.scenario --source '{source}'", "violated")
 
     def test_no_flaw_is_proved_that_needs_other_integers(self):
-        sample = ["after_own_message", "in_table", "in_classes", "in_clamp", "by_remainder", "flag_below_bound", "in_text", "fills_table", "fills_table_on_repeat", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
+        sample = ["after_own_message", "in_table", "in_classes", "in_clamp", "by_difference", "by_remainder", "flag_below_bound", "in_text", "fills_table", "fills_table_on_repeat", "evicts", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
         for way in small_or_whole(sample, UNSAFE_WAYS | STUCK_WAYS):
             with self.subTest(way):
                 name = "progress" if way in STUCK_WAYS else "safety"
@@ -304,6 +309,7 @@ class Cpp(Case):
         self.parley(0, line + "least=0", "up to t servers Byzantine")
         self.assertEqual(self.parley(1, line + "least=2")["agreement"], "violated")
         self.assertNotEqual(self.parley((1, 3), line + "moves_log=true")["agreement"], "holds")
+        self.assertNotIn("automaton lacks", self.said)
         self.assertNotEqual(self.parley((1, 3), line + "least=2 --set parameters/names_correct=false")["agreement"], "holds")
         self.edit("logged/logged.hpp", "kStandsLiars = true", "kStandsLiars = false")
         self.parley(0, line + "least=0", "up to t crashes")

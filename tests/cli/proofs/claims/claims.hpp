@@ -1,5 +1,5 @@
 // Ways to treat the integers that other processes claim. Each is a parameter, so that all need one compilation.
-// A process fails where its way says so, but only for t > 1, which the runs after a proof do not try.
+// A process fails where its way says so, but only for t > 1.
 #pragma once
 
 #include <bitset>
@@ -34,6 +34,7 @@ enum class Way : std::uint8_t {
   kInClasses,
   kInClamp,
   kByRemainder,
+  kByDifference,
   kFlagBelowBound,
   kOverflows,
   kTurnsNegative,
@@ -252,6 +253,7 @@ struct Protocol {
     if (way == Way::kAfterFourValues && state.seen.size() < 4) state.seen.insert(value);
     if ((way >= Way::kCountsInCount && way <= Way::kCountsInSwitch) || way == Way::kKeepsSet) state.seen.insert(value);
     if (way == Way::kKeepsLargest) state.kept = std::max(state.kept.value_or(0), value);
+    if (way == Way::kByDifference && value > 10 && !state.kept) state.kept = value;
     const auto index = static_cast<std::size_t>(value);
     // clang-format off
     switch (way) {
@@ -278,6 +280,7 @@ struct Protocol {
       case Way::kCountsSlots: return fills_slot(state, index) && ++state.steps == 7;
       case Way::kFillsArray: return append(state, value);
       case Way::kInClasses: return index < 5 && kOneInTheMiddle[index];
+      case Way::kByDifference: return value > 10 && value - *state.kept == 100;
       case Way::kInClamp: return kOneInTheMiddle[index < 2 ? index : 2];
       case Way::kByRemainder: return kOnlyFifth[index % 8];
       case Way::kFlagBelowBound: return value <= 1'000'000 && (value | 0x1000U) == value;

@@ -25,7 +25,7 @@ struct Protocol {
     ProcessId sender{0};
     Count least = 0;  // in place of a quorum, unless it is 0
     bool names_correct = true;
-    bool moves_log = false;  // which empties it, but only at a size that no run after a proof has
+    bool moves_log = false;  // which empties it
   };
   struct State {
     std::array<ProcessSet, 2> echoes;
@@ -58,7 +58,7 @@ struct Protocol {
     alike.insert(from);
     if (from == config.sender && state.log.echoed.empty()) {
       state.log.echoed.push_back(echo);
-      if (config.moves_log && config.t > 1) context.persist(std::move(state.log));
+      if (config.moves_log) context.persist(std::move(state.log));
       context.broadcast(echo);
       alike.insert(context.self());
     }
