@@ -302,11 +302,12 @@ class Simulation {
     } else if (auto* multicast = std::get_if<Multicast<Q>>(&effect)) {
       transit_.send(self, multicast->to, std::move(multicast->message));
     } else if (const auto* emit = std::get_if<Emit<Q>>(&effect)) {
-      if (processors_) transit_.note_output(self);
+      if (processors_) transit_.keep_sent(self);
       if (options_.correct.contains(self)) observe(self, emit->output);
       if (driver_ == nullptr) return time_operation(self, emit->output);
       driver_->hear(self, emit->output, transit_.leaving_at());  // an answer counts even if its process crashes later
     } else if (std::holds_alternative<Persist<Q>>(effect)) {
+      if (processors_) transit_.keep_sent(self);
       if (may_hold_) transit_.hold_until(times_.after_record);
     } else if constexpr (kHasTimers) {
       if (const auto* set = std::get_if<SetTimer<Q>>(&effect)) {

@@ -51,15 +51,15 @@ class Transit {
     if (!is_down) down_.erase(process);
   }
 
-  // An output counts at once, and effects happen in order. So no crash takes back what was sent before it.
-  void note_output(ProcessId from) {
-    before_output_.resize(sequences_.size());
-    before_output_[from.value] = sequences_[from.value];
+  // An output or a write counts at once, and effects happen in order. So no crash takes back what was sent before it.
+  void keep_sent(ProcessId from) {
+    kept_.resize(sequences_.size());
+    kept_[from.value] = sequences_[from.value];
   }
 
   // At a crash: what still waits for the process's CPU or disk never leaves, and takes no room on its links.
   void drop_unsent(ProcessId from) {
-    const std::uint32_t first = from.value < before_output_.size() ? before_output_[from.value] : 0;
+    const std::uint32_t first = from.value < kept_.size() ? kept_[from.value] : 0;
     std::uint64_t last_arrival = queue_.now();
     pool_.for_each_live([&](auto& payload) {
       if (payload.key.from != from || payload.is_unsent) return;
@@ -172,8 +172,8 @@ class Transit {
   Links links_;
   std::uint64_t common_delay_;  // after which every message is delivered, once; 0: not so
   PayloadPool<Message> pool_;
-  std::vector<std::uint32_t> sequences_;      // payloads sent, by process
-  std::vector<std::uint32_t> before_output_;  // how many of those; empty if steps take no time
+  std::vector<std::uint32_t> sequences_;  // payloads sent, by process
+  std::vector<std::uint32_t> kept_;       // how many of those; empty if steps take no time
   std::vector<std::uint64_t> bytes_sent_;
   std::uint64_t held_ = 0;
   ProcessSet down_;

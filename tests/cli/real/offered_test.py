@@ -140,7 +140,7 @@ class Simulated(RealCase):
         self.slots((0, 3), [(2, 50)], [kill], overstays=-1, throws_from=1)
         self.assertIn("its process was down", self.said)
 
-    def test_a_crash_takes_back_no_message_that_came_before_an_output(self):
+    def test_a_crash_takes_back_no_message_that_came_before_an_output_or_a_write(self):
         rounds = {"protocol": "coordinator", "n": 4, "t": 1, "processing": {"send": 2}}
         rounds["faults"] = {"crashes": [{"process": 0, "at_tick": 11}]}
         self.result(0, f"simulate --source {HERE}/coordinator.py", rounds)
@@ -148,6 +148,12 @@ class Simulated(RealCase):
         text = (HERE / "coordinator.py").read_text()
         (self.folder / "coordinator.py").write_text(text.replace(decide, "").replace(send, f"{decide}; {send}"))
         self.result(1, "simulate --source coordinator.py", rounds)
+        # Process 0 decides only after its restart, and only if the write that follows its broadcast has survived.
+        text = text.replace("import Id,", "import Durable, Id,").replace("    estimate: int", "    has_sent: Durable[bool]\n    estimate: int")
+        text = text.replace(send, f"if self.id == 0 and not self.has_sent:\n            {send}; self.has_sent = True; return self.persist()")
+        (self.folder / "coordinator.py").write_text(text)
+        rounds["faults"]["crashes"][0]["restart_at_tick"] = 30
+        self.result(0, "simulate --source coordinator.py", rounds)
 
     def test_a_load_waits_for_a_restart(self):
         kill = {"on_output": "OfferedRequest", "after_ms": 1900, "restart_after_ms": 2000}
