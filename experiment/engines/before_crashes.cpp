@@ -194,6 +194,14 @@ void name_limits_of_crashes(const Experiment& experiment, std::size_t crashes, b
   scope.limit("churn", experiment.churn.has_value(),
               facts_in(experiment).sees_restarted ? "a process counts as correct only until it first leaves"
                                                   : "what a process has output counts only until it first leaves");
+  // Real nodes then break the order of effects, which may be all that a violation rests on.
+  const bool is_suspect = exit_status(result) == kExitViolated;
+  const bool has_crashes = !experiment.faults.crashes.empty() || !experiment.deploy.kills.empty() || experiment.churn;
+  scope.limit("shaped_crash", is_suspect && has_crashes && experiment.deploy.shape,
+              "a crash also loses the messages that /deploy/shape still delays, which a real link would deliver");
+  const auto is_of_disk = [](const faults::CrashFault& crash) { return crash.by != faults::CrashCause::kKill; };
+  scope.limit("disk_crash", is_suspect && std::ranges::any_of(experiment.faults.crashes, is_of_disk),
+              "a crash by a disk fault loses all outputs of its step, although the write may survive");
   scope.limit("last_step", !are_dated, "a process that crashes is judged only up to its last step");
   if (!scope.limits.empty()) add_scope(scope, result);
 }
