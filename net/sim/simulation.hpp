@@ -119,7 +119,6 @@ class Simulation {
   using Message = typename P::Message;
   using Timer = TimerType<P>;
   static constexpr bool kHasTimers = !std::is_same_v<Timer, NoTimer>;
-
   PayloadPool<Message>& pool() { return transit_.pool(); }
 
   void start_all() {
@@ -307,8 +306,7 @@ class Simulation {
       if (driver_ == nullptr) return time_operation(self, emit->output);
       driver_->hear(self, emit->output, transit_.leaving_at());  // an answer counts even if its process crashes later
     } else if (std::holds_alternative<Persist<Q>>(effect)) {
-      if (processors_) transit_.keep_sent(self);
-      if (may_hold_) transit_.hold_until(times_.after_record);
+      if (may_hold_) transit_.note_write(self, times_.after_record);
     } else if constexpr (kHasTimers) {
       if (const auto* set = std::get_if<SetTimer<Q>>(&effect)) {
         arm(self, world::timer_of<P>(set->timer), set->after);

@@ -54,17 +54,25 @@ class Transit {
   // An output or a write counts at once, and effects happen in order. So no crash takes back what was sent before it.
   void keep_sent(ProcessId from) {
     kept_.resize(sequences_.size());
-    kept_[from.value] = sequences_[from.value];
+    kept_[from.value].payloads = sequences_[from.value];
+  }
+  // What follows waits until the write is on the disk.
+  void note_write(ProcessId from, std::uint64_t synced_at) {
+    keep_sent(from);
+    hold_until(synced_at);
   }
 
   // At a crash: what still waits for the process's CPU or disk never leaves, and takes no room on its links.
   void drop_unsent(ProcessId from) {
-    const std::uint32_t first = from.value < kept_.size() ? kept_[from.value] : 0;
+    kept_.resize(sequences_.size());
+    Kept& kept = kept_[from.value];
     std::uint64_t last_arrival = queue_.now();
     pool_.for_each_live([&](auto& payload) {
       if (payload.key.from != from || payload.is_unsent) return;
-      payload.is_unsent = payload.leaves_at > queue_.now() && payload.key.sequence >= first;
-      if (!payload.is_unsent) last_arrival = std::max(last_arrival, payload.arrives_by);
+      payload.is_unsent = payload.leaves_at > queue_.now() && payload.key.sequence >= kept.payloads;
+      if (payload.is_unsent) return;
+      last_arrival = std::max(last_arrival, payload.arrives_by);
+      kept.leave_by = std::max(kept.leave_by, payload.leaves_at);
     });
     links_.free_by(from, last_arrival);
   }
@@ -105,6 +113,12 @@ class Transit {
   }
 
  private:
+  // The first payloads of a process, which no crash takes back.
+  struct Kept {
+    std::uint32_t payloads = 0;
+    std::uint64_t leave_by = 0;  // as of its last crash
+  };
+
   std::uint32_t add_payload(ProcessId from, Message&& message) {
     links_.weigh(message);
     return pool_.add(std::move(message), {from, sequences_[from.value]++}, leaving_at());
@@ -157,6 +171,8 @@ class Transit {
     if (!options_.processing || from != to) {
       delay = links_.delay(from, to, leaving_at());
       bytes_sent_[from.value] += links_.payload_bytes();
+    } else if (!kept_.empty() && kept_[from.value].leave_by > leaving_at()) {
+      delay += kept_[from.value].leave_by - leaving_at();  // it must not overtake those from before a crash
     }
     const bool acts_per_tick = options_.network.receive_cap || options_.network.reordering > 0;
     return acts_per_tick && delay > 0 ? scale_.next_whole_tick(leaving_at() + delay - 1) - leaving_at() : delay;
@@ -173,7 +189,7 @@ class Transit {
   std::uint64_t common_delay_;  // after which every message is delivered, once; 0: not so
   PayloadPool<Message> pool_;
   std::vector<std::uint32_t> sequences_;  // payloads sent, by process
-  std::vector<std::uint32_t> kept_;       // how many of those; empty if steps take no time
+  std::vector<Kept> kept_;                // by process; empty if steps take no time
   std::vector<std::uint64_t> bytes_sent_;
   std::uint64_t held_ = 0;
   ProcessSet down_;

@@ -155,6 +155,15 @@ class Simulated(RealCase):
         rounds["faults"]["crashes"][0]["restart_at_tick"] = 30
         self.result(0, "simulate --source coordinator.py", rounds)
 
+    def test_a_message_to_oneself_does_not_overtake_one_from_before_a_crash(self):
+        text = (HERE / "coordinator.py").read_text().replace("self.set_timer(10 + 50 * self.id)", "self.id or self.set_timer(1)")
+        text = text.replace("self.broadcast(Estimate(self.estimate))", "self.send(0, Estimate(self.now()))\n        self.now() > 5 or self.broadcast(Estimate(0))")
+        text = text.replace("self.emit(self.estimate)", "self.emit(0)").replace("self.estimate = estimate", "assert self.id or estimate.value > self.estimate\n        self.estimate = estimate")
+        (self.folder / "coordinator.py").write_text(text)
+        rounds = {"protocol": "coordinator", "n": 9, "t": 1, "processing": {"send": 3}, "network": {"fifo": True}, "properties": ["agreement"]}
+        rounds["faults"] = {"crashes": [{"process": 0, "at_tick": 5, "restart_at_tick": 6}]}
+        self.result(0, "simulate --source coordinator.py", rounds)
+
     def test_a_load_waits_for_a_restart(self):
         kill = {"on_output": "OfferedRequest", "after_ms": 1900, "restart_after_ms": 2000}
         self.slots(1, [], [kill], overstays=-1, throws_from=1)
