@@ -112,6 +112,7 @@ void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& re
   scope.limit("invariants", (loaded.judged.bits & loaded.sampled.bits) != 0,
               "invariants at only some steps, unless `properties` names them");
   scope.limit("churn", has_durable_churn(store), kChurnedAreNotCorrect);
+  scope.limit("queued", (store.processing || store.crypto) && !is_store(store), kOutputsSkipQueue);
   scope.limit("joins", !store.joins.empty(), "what is sent to a process before it joins is lost; real links keep it");
   scope.limit("settling", has_settling(find_protocol(store).properties, loaded.judged),
               "\"eventually always\" is checked only at the end of a run");

@@ -308,6 +308,7 @@ void name_limits_of_trust(const Experiment& experiment, VerbResult& result) {
   const char* const churned =
       facts.sees_restarted ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
   if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);
+  if (experiment.processing || experiment.crypto) add_scope({{}, {}, {{"queued", kOutputsSkipQueue}}}, result);
   const auto [crashes, restarts] = ends_of_trust(experiment, facts);
   name_unjudged(std::max(crashes.size(), restarts.size()), result);
 }

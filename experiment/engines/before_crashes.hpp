@@ -10,6 +10,9 @@ inline constexpr std::size_t kJudgedCrashes = 8;  // each costs a monitor, or a 
 
 inline constexpr const char* kChurnedAreNotCorrect = "processes under churn do not count as correct";
 
+// For a simulation in which work takes time.
+inline constexpr const char* kOutputsSkipQueue = "an output counts when its event arrives, even at a busy process";
+
 // Whether the monitor keeps the outputs of a process that has crashed, but only until that one restarts.
 inline bool hears_until_restart(const ProtocolFacts& facts) {
   return facts.is_uniform && !facts.sees_restarted;

@@ -165,9 +165,10 @@ class Transit {
   }
 
   // 0: lost. A real node uses no link to reach itself, and has no connection to one that is down.
+  // On a FIFO link that would leave a gap behind older messages, which may still arrive after a restart.
   std::uint64_t fine_delay(ProcessId from, ProcessId to) {
     std::uint64_t delay = 1;
-    if (options_.processing && down_.contains(to)) return 0;
+    if (options_.processing && down_.contains(to) && !options_.network.fifo) return 0;
     if (!options_.processing || from != to) {
       delay = links_.delay(from, to, leaving_at());
       bytes_sent_[from.value] += links_.payload_bytes();

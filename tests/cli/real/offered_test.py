@@ -164,6 +164,15 @@ class Simulated(RealCase):
         rounds["faults"] = {"crashes": [{"process": 0, "at_tick": 5, "restart_at_tick": 6}]}
         self.result(0, "simulate --source coordinator.py", rounds)
 
+    def test_a_short_restart_leaves_no_gap_on_a_fifo_link(self):
+        for is_fifo in (True, False):
+            stream = {"protocol": "stream", "n": 2, "t": 1, "processing": {"receive": 0.01}, "until": "time"}
+            stream["network"] = {"scheduler": "events", "latency": 20, "fifo": is_fifo}
+            stream["faults"] = {"crashes": [{"process": 1, "at_tick": 30, "restart_at_tick": 35}]}
+            result = self.result(0 if is_fifo else 1, f"simulate --source {HERE}/stream.py", stream)
+            if is_fifo:
+                self.assertIn("even at a busy process", json.dumps(result))
+
     def test_a_load_waits_for_a_restart(self):
         kill = {"on_output": "OfferedRequest", "after_ms": 1900, "restart_after_ms": 2000}
         self.slots(1, [], [kill], overstays=-1, throws_from=1)
