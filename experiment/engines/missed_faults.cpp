@@ -244,6 +244,12 @@ void report_faults_missed_by_cluster(const Experiment& experiment, const world::
       struck.insert(fault.kind);
     }
   }
+  // Unlike a plan, churn does not wait for a process to start.
+  const auto lives_ended = std::ranges::count(trace.steps, world::EventKind::kCrash, &world::TraceStep::kind);
+  if (experiment.churn && !trace.ends_early && lives_ended > 0 && lives_ended < kills)
+    missed.push_back(fmt::format(
+        "{} restarts did not happen, as far as the trace shows: /churn may kill a process again before its first step",
+        kills - lives_ended));
   add_missed_faults(missed, result);
   add_struck_scope(has_acted, struck, result);
   add_link_settings(experiment, result);

@@ -163,6 +163,12 @@ class Verdicts(RealCase):
         self.assertEqual(self.verdicts["one_leader"], "violated")
         self.assertIn("the crash of process 0 planned for tick 50 did not happen", self.said)
 
+    def test_churn_that_leaves_no_time_to_start_is_named(self):
+        claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"awaits_requests": True}, "deploy": {"tick_ms": 10}}
+        churn = {"processes": [2], "lifetime": 1, "downtime": 5, "from_tick": 50}
+        self.result((0, 3), f"up --source {HERE}/claims.py --time-limit 1.5", claims | {"churn": churn})
+        self.assertIn("may kill a process again before its first step", self.said)
+
     def test_churn_that_has_not_come_hides_nothing(self):
         claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"delay": 20}, "deploy": {"tick_ms": 10}}
         source = f"--source {HERE}/claims.py"
