@@ -123,6 +123,8 @@ class OfferDriver final : public LoadDriver {
       }
       for (; !taker.waiting.empty(); taker.waiting.pop_front()) {
         taker.open.take(taker.waiting.front());
+        // It may still be queued at a planned crash, behind timers and messages that are lost for the same reason.
+        if (simulation_.processors().crashes_first(process, simulation_.awake_at(process))) continue;
         simulation_.submit(process, make_request(table_, taker.waiting.front(), offer_.payload_bytes));
       }
     }
@@ -288,6 +290,8 @@ bool has_durable_churn(const Experiment& experiment) {
 LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
   const bool judges_until_crashes = !plan.repeats_real_run;
+  const std::span<const PropertyInfo> properties = find_protocol(store).properties;
+  PropertySet tested_earlier;  // of safety, by processes that were still correct
   for (std::vector<faults::CrashFault> seen;;) {
     ProcessSet crashed;
     for (const faults::CrashFault& crash : seen) crashed.insert(crash.process);
@@ -307,8 +311,11 @@ LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint
       const std::size_t churned = has_durable_churn(store) ? 0 : expected.churned.size();
       for (const faults::CrashFault& crash : expected.crashes) crashed.insert(crash.process);
       if (judges_until_crashes && expects_all) result.crashed = crashed.size() + churned;
+      result.run.tested = result.run.tested | tested_earlier;
       return result;
     }
+    for (std::size_t at = 0; at < properties.size(); ++at)
+      if (properties[at].kind == PropertyKind::kAlways && result.run.tested.contains(at)) tested_earlier.insert(at);
     seen.append_range(surprises);
   }
 }

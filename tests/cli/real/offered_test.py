@@ -73,6 +73,10 @@ class Simulated(RealCase):
         self.claims(3, processes=(0, 1), crash=50, delay=60)  # it crashes before its first answer
         self.assertEqual(self.verdicts["one_answers"], "holds")
 
+    def test_a_process_that_crashes_later_tests_a_safety_property(self):
+        self.claims((0, 3), crash=100, awaits_requests=True)
+        self.assertEqual(self.verdicts["one_answers"], "holds")
+
     def test_churn_and_kills_neither_hide_nor_cause_a_violation(self):
         for lifetime in (100, 10**6):
             self.claims(1, processes=(0, 1), others={"churn": {"processes": [0], "lifetime": lifetime}})
@@ -199,6 +203,13 @@ class Simulated(RealCase):
             lease = {"protocol": "lease", "n": 2, "t": 0, "parameters": {"trusts_timer": trusts_timer}}
             lease |= simulated(40, 1.1, processes=[0]) | {"faults": faults}
             self.result(status, f"load --source {HERE}/lease.py", lease)
+
+    def test_no_request_overtakes_a_timer_that_a_crash_drops(self):
+        source = self.folder / "lease.py"
+        source.write_text((HERE / "lease.py").read_text().replace("        self.emit(Answered(", "        self.send(1, TookOver())\n        self.emit(Answered(") + "\n    def on_note(self, sender: Id, note: TookOver) -> None:\n        pass\n")
+        lease = {"protocol": "lease", "n": 2, "t": 1, "parameters": {"trusts_timer": True}, "processing": {"send": 1.5}}
+        lease |= simulated(100, 1.3, processes=[0]) | {"faults": {"crashes": [{"process": 0, "at_tick": 125}]}}
+        self.result((0, 3), f"load --source {source}", lease)
 
     def test_a_property_that_is_not_named_does_not_end_the_run(self):
         self.claims(1, "--set 'properties=[\"takes_few\"]'", processes=(0, 1), crash=50, most=30)
