@@ -34,12 +34,14 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
     if (store.churn && store.churn->downtime)
       store.churn->processes.for_each([this](ProcessId process) { last_return_[process] = HUGE_VAL; });
+    last_fault_ = nanos_of(plan.lasts_until);
     double end = 1e9 * (plan.load.warm_up + plan.load.seconds);
     if (plan.offer && !plan.repeats_real_run)
       end = std::max(end + 1e9 * kSecondsToDecide, 1e9 * static_cast<double>(store.deploy.seconds));
     for (const faults::CrashFault& crash : store.faults.crashes) {
       const double time = 1e9 * seconds_at(store, crash.restart_at_tick.value_or(crash.at_tick).count);
-      if (time < end) last_fault_ = std::max(last_fault_, time);
+      for (const double due : {1e9 * seconds_at(store, crash.at_tick.count), time})
+        if (due < end) last_fault_ = std::max(last_fault_, due);
       if (!crash.restart_at_tick) continue;
       last_return_[crash.process] = time;  // those of one process are in order
       if (time < end) last_revival_[crash.process] = time;
@@ -50,6 +52,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     LoadedRun result{.run = simulation_.run(*this)};
     result.surprises = surprises_;
     result.surprised_at = surprised_at_;
+    result.ended_at = last_act_;
     result.kills = kills_;
     if (is_measured()) result.figures = figures();
     result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;

@@ -292,17 +292,19 @@ LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint
   const bool judges_until_crashes = !plan.repeats_real_run;
   const std::span<const PropertyInfo> properties = find_protocol(store).properties;
   PropertySet tested_earlier;  // of safety, by processes that were still correct
+  LoadPlan pass = plan;
   for (std::vector<faults::CrashFault> seen;;) {
     ProcessSet crashed;
     for (const faults::CrashFault& crash : seen) crashed.insert(crash.process);
     const bool expects_all = !judges_until_crashes || crashed.size() >= kJudgedCrashes;
     const faults::FaultPlan expected = expected_faults(store, seen, expects_all);
-    LoadedRun result = run_expecting(expected, store, plan, seed, stop);
+    LoadedRun result = run_expecting(expected, store, pass, seed, stop);
+    pass.lasts_until = result.ended_at;
     const bool is_whole = result.surprises.empty();
     const auto is_broken = [&] { return (result.run.broken.bits & result.judged.bits) != 0; };
     const std::vector<faults::CrashFault> surprises = result.surprises;
     if (result.surprised_at && is_broken()) {  // the monitor has heard that last moment with a wrong idea of it
-      LoadPlan shorter = plan;
+      LoadPlan shorter = pass;
       shorter.ends_before = *result.surprised_at;
       result = run_expecting(expected, store, shorter, seed, stop);
     }

@@ -19,9 +19,10 @@ struct LoadedRun {
   // Crashes and restarts that the monitor did not expect, and that ended the run. Their ticks mean nothing.
   std::vector<faults::CrashFault> surprises = {};
   std::optional<std::uint64_t> surprised_at = {};  // if steps came after one of them, at that time
-  bool has_missed_restart = false;                 // after a kill
-  bool has_idle_kill = false;                      // whose process was down
-  std::size_t crashed = 0;  // processes that the monitor had to expect, if it could not trust all in turn
+  std::uint64_t ended_at = 0;
+  bool has_missed_restart = false;  // after a kill
+  bool has_idle_kill = false;       // whose process was down
+  std::size_t crashed = 0;          // processes that the monitor had to expect, if it could not trust all in turn
   // Under load, of the server with the most.
   double cpu_share = 0;
   double disk_share = 0;

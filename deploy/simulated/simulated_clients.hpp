@@ -18,11 +18,13 @@ namespace parley::cli::hosts {
 
 struct LoadPlan {
   LoadSection load;
-  bool has_fixed_length = false;           // measures `seconds`, as a real run does; otherwise until a steady state
-  double tolerance = 0.05;                 // of a steady state, see relative_uncertainty()
-  bool repeats_real_run = false;           // it has the arrivals of the real generator, and is given up at `max_steps`
-  std::optional<Offer> offer = {};         // in place of a store's clients; its length is fixed
-  std::uint64_t ends_before = UINT64_MAX;  // a time of the simulator
+  bool has_fixed_length = false;    // measures `seconds`, as a real run does; otherwise until a steady state
+  double tolerance = 0.05;          // of a steady state, see relative_uncertainty()
+  bool repeats_real_run = false;    // it has the arrivals of the real generator, and is given up at `max_steps`
+  std::optional<Offer> offer = {};  // in place of a store's clients; its length is fixed
+  // Times of the simulator. An offer lasts until a fault that its monitor was told of.
+  std::uint64_t ends_before = UINT64_MAX;
+  std::uint64_t lasts_until = 0;
 };
 
 struct LoadFigures {

@@ -77,6 +77,15 @@ class Simulated(RealCase):
         self.claims((0, 3), crash=100, awaits_requests=True)
         self.assertEqual(self.verdicts["one_answers"], "holds")
 
+    def test_the_run_contains_each_crash_within_its_time(self):
+        self.slots(0, [(0, 300, 60000)], overstays=-1)
+        self.assertIn("faults on: the planned crashes", self.said)
+        source = self.folder / "claims.py"
+        source.write_text((HERE / "claims.py").read_text().replace("len(self.answering) > 0", "self.correct.isdisjoint([2])"))
+        claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"awaits_requests": True}, "churn": {"processes": [2], "lifetime": 300}}
+        self.result(0, f"load --source {source}", claims | simulated(40, 1, processes=[0]))
+        self.assertNotIn("took no process", self.said)
+
     def test_churn_and_kills_neither_hide_nor_cause_a_violation(self):
         for lifetime in (100, 10**6):
             self.claims(1, processes=(0, 1), others={"churn": {"processes": [0], "lifetime": lifetime}})
