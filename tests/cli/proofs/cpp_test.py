@@ -17,7 +17,7 @@ TESTS = Path(__file__).resolve().parents[2]
 sys.path += [str(TESTS), str(TESTS / "cli/python"), str(TESTS.parent / "python")]
 from python_case import PARLEY, Case
 from real_runs import Automaton
-from sample_size import small_or_whole
+from sample_size import only_whole, small_or_whole
 
 SOURCE = Path(__file__).resolve().parent / "broadcasts"
 LINES = (SOURCE / "broadcasts.hpp").read_text().splitlines()
@@ -174,7 +174,7 @@ class Cpp(Case):
             with self.subTest(slip):
                 self.verify(3, "counts the different integers", properties=["agreement"], echoes={"slip": slip})
 
-    @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    @only_whole
     def test_progress_does_not_follow_from_the_number_of_listed_integers(self):
         """With n > 4t, one of three values has t + 1 echoes of correct processes, but none of four need have."""
         self.run_words(0, [PARLEY, "new", "demo"])
@@ -220,7 +220,7 @@ class Cpp(Case):
                 self.verify_way(0, way)
                 self.assertIn("a flaw that needs more integers may be missed", self.notes()["safety"])
 
-    @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    @only_whole
     def test_a_negative_index_is_covered(self):
         signed = shutil.copytree(CLAIMS, self.folder / "signed")
         self.edit("signed/claims.hpp", "Value = std::uint64_t", "Value = std::int32_t")
@@ -268,7 +268,7 @@ class Cpp(Case):
         if IS_WHOLE:
             self.verify(3, "more than 6 integers", properties=["integrity"], echoes={"style": "by_bit", "slip": "low_byte_of_value"})
 
-    @unittest.skipUnless(IS_WHOLE, "each case is a compilation")
+    @only_whole
     def test_what_gets_past_the_symbolic_types_is_unknown(self):
         self.run_words(0, [PARLEY, "new", "demo"])
         starter = (self.folder / "demo/demo.hpp").read_text().replace("#include <optional>", "#include <format>\n#include <optional>")
@@ -281,28 +281,28 @@ class Cpp(Case):
         self.write("demo/demo.hpp", starter.replace("Count n", "std::uint32_t n"))
         self.parley(3, "verify demo", "declare both n and t as Count")
 
-    @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    @only_whole
     def test_a_division_by_zero_is_seen_although_its_quotient_is_dropped(self):
         self.run_words(0, [PARLEY, "new", "demo"])
         first = "    if (state.echoes[from]) return;"
         self.edit("demo/demo.hpp", first, '    context.log("{}", 1000 / (config.value - value + 700));\n' + first)
         self.assertNotIn("holds", self.parley((1, 3), "verify demo").values())
 
-    @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    @only_whole
     def test_synchronous_rounds_are_refused(self):
         self.run_words(0, [PARLEY, "new", "demo"])
         name = "  static constexpr std::string_view kName"
         self.edit("demo/demo.hpp", name, "  static constexpr bool kSynchronous = true;\n" + name)
         self.parley(2, "verify demo", "without synchronous rounds")
 
-    @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    @only_whole
     def test_a_standard_monitor_with_a_loop_and_a_threshold_in_the_state(self):
         line = f"verify '{SOURCE.with_name('unanimous')}' --set parameters/"
         self.parley(0, line + "extra=0", "n > 2t", "the integers -1, 0, 1 in messages")
         self.assertEqual(self.parley(1, line + "extra=1"), {"agreement": "holds", "validity": "holds", "termination": "violated"})
         self.assertEqual(self.parley(1, line + "least=2", "at n = 5, t = 2")["validity"], "violated")
 
-    @unittest.skipUnless(IS_WHOLE, "two more compilations")
+    @only_whole
     def test_a_standard_monitor_with_durable_state(self):
         shutil.copytree(SOURCE.with_name("logged"), self.folder / "logged")
         line = "verify logged --spec agreement --spec integrity --spec validity --set parameters/"
@@ -355,7 +355,7 @@ class Cpp(Case):
             moves += not before & states[who]
         return moves
 
-    @unittest.skipUnless(SEEDS, "a second compilation, and minutes")
+    @unittest.skipUnless(SEEDS, "not in the sample")
     def test_nothing_is_proved_that_another_engine_refutes(self):
         crashing = shutil.copytree(SOURCE, self.folder / "crashing")
         self.edit("crashing/broadcasts.hpp", "kStandsLiars = true", "kStandsLiars = false")

@@ -7,7 +7,7 @@ from pathlib import Path
 TESTS = Path(__file__).resolve().parents[2]
 sys.path += [str(TESTS), str(TESTS / "cli/python")]
 from python_case import ROOT, Case
-from sample_size import small_or_whole
+from sample_size import only_whole, small_or_whole
 from tiny import FLAWED, tiny
 from variants import VARIANTS
 
@@ -16,7 +16,6 @@ VIEWS = ROOT / "examples/python/views"
 STARTER = ROOT / "examples/python/starter/starter.py"
 ONE_VIEW_CHANGE = "--set explore/faulty=1 --set explore/timer_firings={} --set 'properties=[\"agreement\"]'"
 PATIENT = "--timeout 800"  # the default limits are of wall time, and the machine may be loaded
-ONLY_WHOLE = unittest.skipIf(small_or_whole(True, False), "not in the sample")
 
 # Each is a protocol, and the text that a flaw replaces with other text. The expectations are model-labelled.
 FLAWS = [
@@ -39,7 +38,7 @@ class Quorums(Case):
                 self.parley(0, f"verify {VIEWS / name}.py --spec agreement {PATIENT}", "t >= 1")
                 self.assertEqual(self.result["strength"], "proved")
 
-    @ONLY_WHOLE
+    @only_whole
     def test_planted_flaws_are_refuted_by_runs_of_the_code(self):
         for name, old, new in FLAWS:
             self.write("flawed.py", (VIEWS / f"{name}.py").read_text())
@@ -50,7 +49,7 @@ class Quorums(Case):
                     self.assertEqual(self.parley(1, f"{verb} flawed.py {lines[verb]} {PATIENT}")["agreement"], "violated")
                     self.parley(1, f"test out/{verb}-agreement-counterexample.scenario --source flawed.py --strict")
 
-    @ONLY_WHOLE
+    @only_whole
     def test_explore_finishes_a_view_change(self):
         for file in [VIEWS / f"{name}.py" for name in PROTOCOLS] + [HERE / "protocols/locked.py"]:
             with self.subTest(file.stem):
@@ -88,7 +87,7 @@ class Quorums(Case):
                 else:
                     self.assertEqual(set(safety.values()), {"holds"})
 
-    @ONLY_WHOLE
+    @only_whole
     def test_no_tiny_flaw_gets_past_it(self):
         for name, wanted, members, handler in FLAWED:
             with self.subTest(name):
