@@ -131,8 +131,7 @@ class RunJudge {
     const bool has_acted = report_acts(experiment_, tally_.acts, result_, launched);
     report_faults_missed_by_cluster(experiment_, trace, run_.seconds, result_, run_.kills, has_acted);
     report_armed_kills(experiment_, run_.armed_kills, result_);
-    if (run_.kills + run_.armed_kills.size() < experiment_.deploy.kills.size())
-      add_missed_faults({"a kill of /deploy/kills did not happen: the run ended earlier"}, result_);
+    add_missed_faults(run_.dropped_faults, result_);
   }
 
   void report_limits() {

@@ -81,6 +81,8 @@ struct FinishedRun {
   bool has_load = false;                      // its figures are those of requests from outside
   bool has_generators = false;                // they ran its clients
   std::vector<std::size_t> armed_kills = {};  // the entries of deploy/kills that nothing triggered
+  // A sentence for each fault that found its process down, and for each triggered kill that was still to come.
+  std::vector<std::string> dropped_faults = {};
 };
 
 class LifeCycle {

@@ -167,8 +167,17 @@ void LocalCluster::carry_out_due(Clock::time_point now) {
         due.act == Act::kKill && due.at > begin_ && process.is_before(Stage::kStarted) && !process.is_paused;
     if (is_due && is_early && !process.delayed_since) process.delayed_since = now;
     if (!process.is_before(Stage::kStarted)) process.delayed_since.reset();
+    const bool strikes = due.act == Act::kKill || due.act == Act::kStop;
+    if (is_due && strikes && process.child && !process.child->running()) drop(due, "its process was down");
     is_due && !process.delayed_since ? carry_out(due) : due_.push_back(due);
   }
+}
+
+void LocalCluster::drop(const Due& due, std::string_view why) {
+  const char* const planned = due.act == Act::kStop ? "pause" : "crash";
+  dropped_.push_back(fmt::format("the {} of process {} at {:.3f} s did not happen: {}",
+                                 due.is_triggered_kill() ? "kill" : planned, due.process,
+                                 std::chrono::duration<double>(due.at - begin_).count(), why));
 }
 
 void LocalCluster::on_started(std::uint32_t id) {
@@ -237,7 +246,7 @@ std::uint64_t LocalCluster::operations() const {
 }
 
 void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
-  const auto is_its_kill = [&](const Due& due) { return due.process == id && (due.is_final || due.restart_after_ms); };
+  const auto is_its_kill = [&](const Due& due) { return due.process == id && due.is_triggered_kill(); };
   if (processes_[id].expected_down || std::ranges::any_of(due_, is_its_kill)) return;  // a second would hit nothing
   for (std::size_t index = 0; index < kill_armed_.size(); ++index) {
     const Kill& kill = experiment_.deploy.kills[index];
@@ -332,7 +341,8 @@ bool LocalCluster::any_runs() const {
 }
 
 void LocalCluster::stop() {
-  due_.clear();
+  for (const Due& due : std::exchange(due_, {}))
+    if (due.is_triggered_kill()) drop(due, "the run ended earlier");
   churn_.reset();
   std::fill(kill_armed_.begin(), kill_armed_.end(), false);
   std::ofstream(folder_ / kEndingFile).close();
@@ -357,6 +367,7 @@ void LocalCluster::finish(FinishedRun& run) {
   run.armed_kills = armed_kills();  // stop() disarms them
   stop();
   run.faults = timed_faults();
+  run.dropped_faults = dropped_;
 }
 
 double LocalCluster::seconds() const {

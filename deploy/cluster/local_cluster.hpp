@@ -104,6 +104,7 @@ class LocalCluster : public RunningCluster {
   void plan_kill(const KillTrigger& trigger);
   const std::vector<InjectedFault>& injected() const { return injected_; }
   std::vector<TimedEvent> timed_faults() const;
+  const std::vector<std::string>& dropped_faults() const { return dropped_; }  // as in FinishedRun, after stop()
   const FinalKills& final_kills() const override { return final_kills_; }
   // CPU time, traffic and syncs by name, after stop(). Needs LocalClusterOptions::status.
   const std::map<std::string, double>& usage(std::uint32_t id) const { return processes_[id].usage; }
@@ -154,6 +155,8 @@ class LocalCluster : public RunningCluster {
     std::optional<std::uint64_t> restart_after_ms;
     Clock::duration delay = {};
     bool is_final = false;  // an entry of deploy/kills without a restart
+
+    bool is_triggered_kill() const { return is_final || restart_after_ms; }
   };
 
   std::vector<tcp::Address> addresses() const;
@@ -169,6 +172,7 @@ class LocalCluster : public RunningCluster {
   void read_outputs(std::uint32_t id);
   void on_output(std::uint32_t id, const std::string& text);
   void carry_out(const Due& due);
+  void drop(const Due& due, std::string_view why);
   void carry_out_due(Clock::time_point now);
   void on_started(std::uint32_t id);
   void watch_exits();
@@ -188,6 +192,7 @@ class LocalCluster : public RunningCluster {
   std::vector<bool> kill_armed_;  // by entry of the experiment's kills
   std::vector<KillTrigger> triggers_;
   std::vector<InjectedFault> injected_;
+  std::vector<std::string> dropped_;
   FinalKills final_kills_;
   std::string last_report_;
   std::string failure_;

@@ -198,6 +198,7 @@ class Agent {
     for (auto& [index, driver] : drivers_) driver.end();
     prepared().stop();
     Json report{{"faults", Json::array()}, {"usage", Json::array()}, {"kills", cluster_->kills()}};
+    report["dropped_faults"] = cluster_->dropped_faults();
     for (const InjectedFault& fault : cluster_->injected())
       report["faults"].push_back({{"kind", fault.kind},
                                   {"process", fault.process},

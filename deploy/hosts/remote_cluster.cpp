@@ -244,6 +244,7 @@ nlohmann::json RemoteCluster::stop() {
     const std::string name = fleet_[host].host.label();
     for (const nlohmann::json& fault : reports[host].at("faults"))
       details["faults"].push_back(timed_fault(host, fault));
+    dropped_faults_.append_range(reports[host].value("dropped_faults", std::vector<std::string>()));
     for (nlohmann::json usage : reports[host].at("usage")) {
       usage["host"] = name;
       details["nodes"].push_back(std::move(usage));
@@ -265,6 +266,7 @@ void RemoteCluster::finish(FinishedRun& run) {
     run.faults.push_back({fault.at("kind"), fault.at("process"), fault.at("happened")});
   fetch(false);
   run.armed_kills = armed_kills();
+  run.dropped_faults = dropped_faults_;
   run.has_load = job_.load.has_value();
   run.has_generators = job_.has_generators();
 }

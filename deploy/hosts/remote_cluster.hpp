@@ -68,7 +68,8 @@ class RemoteCluster : public RunningCluster {
   std::vector<std::size_t> host_of_;  // by process
   std::size_t client_host_;
   std::vector<bool> is_armed_;  // by entry of deploy/kills
-  FinalKills final_kills_;      // as of the last pump()
+  std::vector<std::string> dropped_faults_;
+  FinalKills final_kills_;  // as of the last pump()
   Clock::time_point tick_zero_ = Clock::time_point::max();
   FaultyKeys faulty_keys_;
   nlohmann::json details_;

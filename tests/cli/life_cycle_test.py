@@ -98,6 +98,22 @@ class RealRuns(Case):
         self.result(0, RAFT | {"deploy": RAFT["deploy"] | {"kills": kills}})
         self.assertEqual((self.folder / "out/up.trace.jsonl").read_text().count('"restart"'), 2)
 
+    def test_a_fault_that_finds_its_process_down_is_named(self):
+        kills = [{"on_output": "LeaderLearned{leader: 2, leads: true}", "after_ms": 2000}]
+        faults = {"crashes": [{"process": 2, "at_tick": 50}], "pauses": [{"process": 2, "from_tick": 60, "until_tick": 61}]}
+        result = self.result((0, 3), BULLY | {"faults": faults, "deploy": {"tick_ms": 30, "seconds": 60, "kills": kills}})
+        self.assertEqual(len(result["missed_faults"]), 2, result["missed_faults"])
+        for kind, sentence in zip(("pause", "kill"), result["missed_faults"]):
+            self.assertRegex(sentence, f"the {kind} of process 2 at .* its process was down")
+
+    def test_a_planned_crash_does_not_count_for_a_kill_that_never_came(self):
+        deploy = {"tick_ms": 2, "seconds": 2, "kills": [{"on_output": "LeaderElected", "after_ms": 600_000}]}
+        crashes = [{"process": 2, "at_tick": 10, "restart_at_tick": 20}]
+        experiment = RAFT | {"faults": {"crashes": crashes}, "deploy": deploy}
+        self.assertRegex(self.result(3, experiment)["missed_faults"][0], "the kill of process .* the run ended earlier")
+        load = {"rate": 10, "sessions": 4, "warm_up": 0.2, "seconds": 1}
+        self.assertRegex(json.dumps(self.result((0, 3), experiment | {"load": load}, "load")), "the kill of .* ended earlier")
+
     def test_churn_lasts_as_long_as_the_load(self):
         load = {"rate": 10, "sessions": 4, "warm_up": 0.2, "seconds": 3}
         churn = {"processes": [2], "lifetime": 250, "downtime": 100}
