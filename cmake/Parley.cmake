@@ -9,6 +9,11 @@ function(parley_compile_as target level)
   set(flags_hot -O3)
   set(flags_warm -O2)
   set(flags_cold -O1)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")  # cold code gains from inlining, and these passes mostly cost build time
+    list(APPEND flags_cold -fno-tree-dominator-opts -fno-thread-jumps -fno-tree-pta -fno-ipa-modref
+         -fno-tree-loop-optimize -fno-forward-propagate -fno-dse -fno-cprop-registers -fno-tree-slsr -fno-tree-reassoc
+         -fno-tree-bit-ccp -fno-tree-sink -fno-move-loop-invariants)
+  endif()
   set(flags_test -Og)
   set(flags_probe -O1)
   target_link_libraries(${target} PRIVATE parley_options)
