@@ -173,7 +173,7 @@ if(TARGET parley_preload)
   parley_add_test(compat/results_0_6 NEEDS ${needs} module_bully
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/compat/results_0_6_test.py $<TARGET_FILE:parley>)
 endif()
-foreach(name cpp handlers models oracle quorums)
+foreach(name builds cpp handlers models oracle quorums)
   parley_add_test(cli/proofs/${name} NEEDS parley ${PARLEY_PART_MODULES}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/proofs/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()

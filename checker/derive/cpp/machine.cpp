@@ -166,6 +166,11 @@ void Machine::begin() {
   list_messages();
 }
 
+reflect::ConstRef Machine::value_of(const Input& input) const {
+  if (input.kind == Input::Kind::kMessage) return words_.messages[input.item].ref();
+  return (input.kind == Input::Kind::kTimer ? words_.timers : words_.outputs)[input.item].ref();
+}
+
 std::optional<reflect::ConstRef> Machine::state_of(Item control) const {
   if (control <= kOutside) return std::nullopt;
   return controls_.at(control).state.ref();

@@ -53,6 +53,9 @@ class Machine final : public Handlers {
   const std::set<std::int64_t>& integers() const { return words_.integers; }
   std::vector<std::int64_t> integers_in_output(Item item) const { return integers_in(words_.outputs[item].ref()); }
   std::vector<std::int64_t> integers_in_message(Item item) const { return integers_in(words_.messages[item].ref()); }
+  // REQUIRES: it is a message, a timer or an output.
+  reflect::ConstRef value_of(const Input& input) const;
+  SourceLine place_of_handler(Input::Kind kind) const;
   // None before the start, and outside of within_bounds.
   std::optional<reflect::ConstRef> state_of(Item control) const;
   void begin() override;
@@ -70,7 +73,6 @@ class Machine final : public Handlers {
   bool run(Step& step, Control& after);
   void note_order(Item output, Control& after) const;
   Item number_of(const std::string& key, Control after);
-  SourceLine place_of_handler(Input::Kind kind) const;
 
   const Code& code_;
   const Export& exported_ = *code_.exported;

@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 
 #include "checker/derive/cpp/integers.hpp"
+#include "checker/derive/cpp/lockstep.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/loaded.hpp"
@@ -14,22 +15,46 @@
 namespace parley::cli {
 namespace {
 
+// The largest t at which the two builds are compared. A walk's length grows with n.
+constexpr std::uint32_t kLargestCompared = 8;
+
+// None if validate() refuses that size.
+std::optional<ErasedConfig> config_at(const ProtocolModule& module, const Experiment& experiment, std::uint32_t n,
+                                      std::uint32_t t) {
+  const auto read = [&](const ParameterType& type, void* config) {
+    parameters_detail::read_object(experiment.parameters(), type, config, true);
+  };
+  ErasedConfig config = module.configure({n, t, experiment.network.topology, read});
+  return Erased::validate(config) ? std::nullopt : std::optional(std::move(config));
+}
+
 // The greatest r such that validate() accepts no n <= r * t, at these t. The scope names it. With the last t, every n
 // has the processes that the parameters name.
 std::int64_t resilience_of(const ProtocolModule& module, const Experiment& experiment) {
   constexpr std::uint32_t kMostResilience = 10;
   constexpr std::uint32_t kLargestTried = 1000;  // each of up to ten times as many sizes is configured
-  const auto read = [&](const ParameterType& type, void* config) {
-    parameters_detail::read_object(experiment.parameters(), type, config, true);
-  };
   std::optional<std::uint32_t> least;
   for (const std::uint32_t t : {1U, 2U, 3U, 10U, std::min(experiment.n, kLargestTried)})
     for (std::uint32_t n = t + 1; n <= least.value_or(kMostResilience) * t + 1; ++n) {
-      if (Erased::validate(module.configure({n, t, experiment.network.topology, read}))) continue;
+      if (!config_at(module, experiment, n, t)) continue;
       least = (n - 1) / t;
       break;
     }
   return least.value_or(1);
+}
+
+// The three least n for each t have every remainder of a threshold's division by 2 or 3. The parameters may name a
+// process that all of those lack.
+std::vector<ErasedConfig> compared_instances(const ProtocolModule& module, const Experiment& experiment,
+                                             std::int64_t resilience) {
+  const auto factor = static_cast<std::uint32_t>(std::max<std::int64_t>(resilience, 1));
+  std::vector<ErasedConfig> instances;
+  for (std::uint32_t t = 1; t <= kLargestCompared; ++t)
+    for (std::uint32_t n = factor * t + 1; n <= factor * t + 3; ++n)
+      if (auto config = config_at(module, experiment, n, t)) instances.push_back(*std::move(config));
+  if (instances.empty() && experiment.t >= 1 && experiment.n > factor * experiment.t)
+    instances.push_back(honest_config<Erased>(experiment));
+  return instances;
 }
 
 // The few runs that follow a derivation are not worth a third build. The explanation of a finding is.
@@ -70,7 +95,10 @@ class CompiledHandlers final : public derive::Handlers {
       std::set<std::int64_t> integers{0, 1};
       if (const std::vector<std::uint64_t>& given = experiment.explore.values; !given.empty())
         integers = {given.begin(), given.end()};
-      machine_.emplace(code_, derive::cpp::integers_to_cover(code_, std::move(integers)));
+      derive::cpp::Coverage coverage = derive::cpp::integers_to_cover(code_, std::move(integers));
+      derive::cpp::require_equal_builds(code_, coverage.integers,
+                                        compared_instances(module, experiment, code_.resilience));
+      machine_.emplace(code_, std::move(coverage));
     } catch (const derive::NotDerivable& obstacle) {
       obstacle_ = obstacle.what();
     }
@@ -135,7 +163,7 @@ std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path&
 world::Scope scope_of_compiled_handlers(const Experiment& experiment) {
   world::Scope scope;
   scope.limit("overflow", true, "n up to a million, where no Count overflows");
-  scope.limit("order", true, "the order of operands, which C++ leaves open, is only scanned for effects");
+  scope.limit("builds", true, "that the symbolic build equals the ordinary one is only tested, at small n");
   scope.limit("apply", loaded_module(experiment.protocol).table->facts.has_records,
               "apply is not followed, so a failure in it may be missed");
   return scope;

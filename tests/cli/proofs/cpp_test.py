@@ -150,7 +150,7 @@ class Cpp(Case):
         self.experiment = {"protocol": "broadcasts", "n": 4, "t": 1, "parameters": parameters, "properties": properties}
         options = [f"--set=parameters={json.dumps(parameters)}", *(f"--spec={name}" for name in properties)]
         verdicts = self.parley(status, shlex.join(["verify", str(source), f"--timeout={seconds}", *options]), *texts)
-        self.assertNotIn("automaton lacks", self.said)  # the runs after a proof must not cover up for it
+        self.assertNotRegex(self.said, "automaton lacks|ordinary one differ")  # the runs after a proof must not cover up for it
         return verdicts
 
     def notes(self):
@@ -190,7 +190,7 @@ class Cpp(Case):
 
     def verify_way(self, status, way, name="safety", source=CLAIMS):
         verdict = self.parley(status, f"verify '{source}' --spec {name} --set n=6 --set parameters/way={way} --timeout 600")[name]
-        self.assertNotIn("automaton lacks", self.said)
+        self.assertNotRegex(self.said, "automaton lacks|ordinary one differ")
         return verdict
 
     def show_flaw(self, way, steps, name="safety", source=CLAIMS):
@@ -309,7 +309,7 @@ class Cpp(Case):
         self.parley(0, line + "least=0", "up to t servers Byzantine")
         self.assertEqual(self.parley(1, line + "least=2")["agreement"], "violated")
         self.assertNotEqual(self.parley((1, 3), line + "moves_log=true")["agreement"], "holds")
-        self.assertNotIn("automaton lacks", self.said)
+        self.assertNotRegex(self.said, "automaton lacks|ordinary one differ")
         self.assertNotEqual(self.parley((1, 3), line + "least=2 --set parameters/names_correct=false")["agreement"], "holds")
         self.edit("logged/logged.hpp", "kStandsLiars = true", "kStandsLiars = false")
         self.parley(0, line + "least=0", "up to t crashes")

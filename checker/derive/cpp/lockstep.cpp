@@ -1,0 +1,328 @@
+#include "checker/derive/cpp/lockstep.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <numeric>
+
+#include "checker/derive/instance_records.hpp"
+#include "checker/derive/steps.hpp"
+#include "protocols/core/codec.hpp"
+#include "protocols/core/print.hpp"
+#include "protocols/core/process.hpp"
+#include "protocols/core/random.hpp"
+#include "support/contain.hpp"
+
+namespace parley::derive::cpp {
+namespace {
+
+// Of the process, and again of the monitor. Together they take a few tenths of a second.
+constexpr std::size_t kLockstepSteps = 40'000;
+constexpr std::size_t kLockstepPaths = 20'000;
+// A step counts records, and so many take as long as the rest of it.
+constexpr std::uint32_t kRecordsOfStep = 32;
+// Each passes at most one stage of a protocol, and most pass none.
+constexpr int kBurstsOfWalk = 12;
+
+// What a step does to others, without the numbers of either build: a kind, a receiver and an encoded value.
+using Deed = std::tuple<Effect::Kind, Who, Bytes>;
+
+std::vector<Deed> deeds_of(const Effects<Erased>& effects) {
+  using Kind = Effect::Kind;
+  std::vector<Deed> deeds;
+  const auto add = [&](Kind kind, Who to, const reflect::Value& value) {
+    deeds.emplace_back(kind, to, reflect::bytes_of(value.ref()));
+  };
+  for (const parley::Effect<Erased>& effect : effects) {
+    if (const auto* one = std::get_if<Send<Erased>>(&effect))
+      add(Kind::kSend, static_cast<Who>(one->to.value), one->message);
+    if (const auto* all = std::get_if<Broadcast<Erased>>(&effect)) add(Kind::kSend, kAllOthers, all->message);
+    if (const auto* some = std::get_if<Multicast<Erased>>(&effect)) add(Kind::kSend, kAnonymous, some->message);
+    if (const auto* emit = std::get_if<Emit<Erased>>(&effect)) add(Kind::kEmit, kSelf, emit->output);
+    if (const auto* set = std::get_if<SetTimer<Erased>>(&effect)) add(Kind::kSetTimer, kSelf, set->timer);
+    if (const auto* cancel = std::get_if<CancelTimer<Erased>>(&effect)) add(Kind::kCancelTimer, kSelf, cancel->timer);
+  }
+  return deeds;
+}
+
+// Where both builds stand in one walk.
+struct Walk {
+  const ErasedConfig& config;
+  InstanceRecords records;
+  std::uint32_t self = 0;  // of a monitor, the process that emits
+  Item control = 0;
+  std::unique_ptr<reflect::Value> plain = std::make_unique<reflect::Value>();  // the state, or the monitor
+  std::vector<Input> own_inputs = {};                                          // timers, and messages to itself
+  std::vector<Item> outputs = {};
+};
+
+class Lockstep {
+ public:
+  Lockstep(const Code& code, std::vector<std::int64_t> integers) : code_(code), machine_(code, {std::move(integers)}) {}
+
+  // Returns what tells the builds apart, if anything does.
+  std::optional<NotDerivable> run(std::span<const ErasedConfig> instances) try {
+    begin();
+    for (const auto walk_through : {&Lockstep::walk_process, &Lockstep::walk_monitor})
+      for (steps_ = new_paths_ = 0; steps_ < kLockstepSteps && !difference_; ++steps_) {
+        if (words_.is_stale) begin();
+        const ErasedConfig& config = instances[std::min(rng_.below(instances.size()), rng_.below(instances.size()))];
+        if (std::ranges::any_of(words_.names, [&](Who name) { return std::cmp_greater_equal(name, config.n); }))
+          continue;
+        Walk walk{config, InstanceRecords(words_, config.n, config.t)};
+        (this->*walk_through)(walk);
+      }
+    return difference_;
+  } catch (const NotDerivable&) {  // the proof names such an obstacle, if it reaches it
+    return std::nullopt;
+  }
+
+ private:
+  // Outputs keep their numbers, and so do the histories.
+  void begin() {
+    machine_.begin();
+    paths_.clear();
+    heard_.clear();
+    if (!words_.is_byzantine) return;
+    heard_.resize(words_.messages.size());
+    std::ranges::iota(heard_, 0);
+  }
+
+  template <class Range>
+  std::ranges::range_reference_t<const Range> pick(const Range& range) {
+    return *std::next(range.begin(), static_cast<std::ptrdiff_t>(rng_.below(range.size())));
+  }
+
+  std::vector<std::uint32_t> shuffled(std::uint32_t n) {
+    std::vector<std::uint32_t> ids(n);
+    std::ranges::iota(ids, 0);
+    for (std::uint32_t id = 1; id < n; ++id) std::swap(ids[id], ids[rng_.below(id + 1)]);
+    return ids;
+  }
+
+  // None if the walk cannot go on.
+  std::optional<std::vector<const Path*>> allowed(Walk& walk, Who name, const Record& own, const Input& input,
+                                                  std::uint32_t origin) {
+    steps_ += 1 + walk.config.n / kRecordsOfStep;
+    if (steps_ > kLockstepSteps) return std::nullopt;
+    auto known = paths_.find(std::tie(name, walk.control, own, input));
+    if (known == paths_.end()) {
+      if (new_paths_ >= kLockstepPaths) return std::nullopt;
+      const auto is_feasible = [&](const Constraints& condition) {
+        return arithmetic_.is_feasible(joined(facts_of(words_), condition));
+      };
+      std::vector<Path> found = machine_.paths(name, walk.control, own, {input}, is_feasible);
+      new_paths_ += found.size() + 1;
+      known = paths_.emplace(std::tuple{name, walk.control, own, input}, std::move(found)).first;
+    }
+    if (words_.is_stale) return std::nullopt;
+    std::vector<const Path*> paths;
+    for (const Path& path : known->second)
+      if (walk.records.allows(path, origin)) paths.push_back(&path);
+    return paths;
+  }
+
+  // One of those that the records allow, which differ in their draws. Null if the walk ends.
+  const Path* next_path(Walk& walk, Who name, const Record& own, const Input& input, std::uint32_t origin) {
+    const auto paths = allowed(walk, name, own, input, origin);
+    if (paths && paths->empty()) differ(walk, input, machine_.place_of_handler(input.kind));
+    if (!paths || paths->empty()) return nullptr;
+    const Path* path = pick(*paths);
+    const bool is_followed = path->ending == Path::Ending::kReturns && machine_.state_of(path->control);
+    return is_followed ? path : nullptr;
+  }
+
+  void differ(const Walk& walk, const Input& input, const SourceLine& place) {
+    using Kind = Input::Kind;
+    const std::string occasion = input.kind == Kind::kProperty ? "on " + words_.properties[input.item].name
+                                 : input.kind == Kind::kStart || input.kind == Kind::kMonitorStart
+                                     ? "at the start"
+                                     : "after " + reflect::text_of(machine_.value_of(input));
+    difference_ = code_.places->obstacle_at(
+        place, fmt::format("the symbolic build and the ordinary one differ at n = {}, t = {}, {}; look for an operand "
+                           "that changes another, or code that tells a Count from a std::uint32_t",
+                           walk.config.n, walk.config.t, occasion));
+  }
+
+  template <class Value>
+  Value plain_value(const Walk& walk, const Input& input) const {
+    Value value = Value::default_of(walk.config.table());
+    reflect::assign_bytes(value.ref(), reflect::bytes_of(machine_.value_of(input)));
+    return value;
+  }
+
+  // False if it fails.
+  static bool run_plain(Walk& walk, FunctionRef<void()> work) {
+    constexpr std::uint32_t kWithinOneStep = 0;
+    const std::optional<Failure> failure = contain(work, kWithinOneStep);
+    if (failure) discard(walk.plain, *failure);
+    return !failure;
+  }
+
+  std::optional<std::vector<Deed>> plain_deeds(Walk& walk, const Path& path, std::uint32_t origin) const {
+    Effects<Erased> effects;
+    Choices choices = Choices::lenient(path.draws);
+    Context<Erased> context(ProcessId{walk.self}, effects, choices);
+    const ProtocolTable& table = walk.config.table();
+    EffectSink sink(table, context);
+    const void* config = walk.config.value.get();
+    const auto step = [&] {
+      if (path.input.kind == Input::Kind::kStart) {
+        *walk.plain = Erased::initial(walk.config, context.self(), Erased::Durable::default_of(table));
+        table.on_start(config, walk.plain->data(), sink);
+      } else if (path.input.kind == Input::Kind::kTimer) {
+        table.on_timer(config, walk.plain->data(), plain_value<Erased::Timer>(walk, path.input).data(), sink);
+      } else {
+        table.on_message(config, walk.plain->data(), ProcessId{origin},
+                         plain_value<Erased::Message>(walk, path.input).data(), sink);
+      }
+    };
+    return run_plain(walk, step) ? std::optional(deeds_of(effects)) : std::nullopt;
+  }
+
+  static Input input_of(const Effect& effect) {
+    using Kind = Input::Kind;
+    return {effect.kind == Effect::Kind::kSend   ? Kind::kMessage
+            : effect.kind == Effect::Kind::kEmit ? Kind::kOutput
+                                                 : Kind::kTimer,
+            effect.item};
+  }
+
+  std::vector<Deed> symbolic_deeds(const Walk& walk, const Path& path, std::uint32_t origin) const {
+    std::vector<Deed> deeds;
+    for (const Effect& effect : path.effects) {
+      Who to = effect.to;
+      if (effect.kind == Effect::Kind::kSend && (to == kSelf || to == kAnonymous))
+        to = static_cast<Who>(to == kSelf ? walk.self : origin);
+      deeds.emplace_back(effect.kind, to, reflect::bytes_of(machine_.value_of(input_of(effect))));
+    }
+    return deeds;
+  }
+
+  // Without liars, a process gets only what the code sends, and need not stand anything else.
+  void note_effect(Walk& walk, const Effect& effect) {
+    const Input input = input_of(effect);
+    if (effect.kind == Effect::Kind::kEmit) return walk.outputs.push_back(effect.item);
+    if (effect.kind != Effect::Kind::kSend) std::erase(walk.own_inputs, input);
+    if (effect.kind == Effect::Kind::kCancelTimer) return;
+    if (effect.to == kSelf) return walk.own_inputs.push_back(input);
+    if (!std::ranges::contains(heard_, effect.item)) heard_.push_back(effect.item);
+  }
+
+  // These return whether the walk goes on.
+  bool step_process(Walk& walk, const Input& input, std::uint32_t origin) {
+    const Path* path = next_path(walk, walk.records.name_of(walk.self), walk.records.of(walk.self), input, origin);
+    if (path == nullptr) return false;
+    if (plain_deeds(walk, *path, origin) != symbolic_deeds(walk, *path, origin)) differ(walk, input, path->place);
+    walk.records.take(*path, walk.self, origin);
+    walk.control = path->control;
+    for (const Effect& effect : path->effects) note_effect(walk, effect);
+    return !difference_;
+  }
+
+  bool take_own_input(Walk& walk) {
+    std::swap(walk.own_inputs[rng_.below(walk.own_inputs.size())], walk.own_inputs.back());
+    const Input input = walk.own_inputs.back();
+    walk.own_inputs.pop_back();
+    return step_process(walk, input, walk.self);
+  }
+
+  bool take_burst(Walk& walk) {
+    while (!walk.own_inputs.empty() && rng_.chance(0.5))
+      if (!take_own_input(walk)) return false;
+    if (heard_.empty()) return true;
+    const Item message = pick(heard_);
+    std::vector<std::uint32_t> senders = shuffled(walk.config.n);
+    std::erase(senders, walk.self);
+    if (rng_.chance(0.75)) senders.resize(1 + rng_.below(senders.size()));
+    return std::ranges::all_of(senders, [&](std::uint32_t sender) {
+      return step_process(walk, {Input::Kind::kMessage, message, walk.records.name_of(sender)}, sender);
+    });
+  }
+
+  void walk_process(Walk& walk) {
+    const bool is_named = !words_.names.empty() && rng_.chance(0.25);
+    walk.self = static_cast<std::uint32_t>(is_named ? static_cast<std::uint64_t>(pick(words_.names))
+                                                    : rng_.below(walk.config.n));
+    const Who name = walk.records.name_of(walk.self);
+    bool goes_on = step_process(walk, {Input::Kind::kStart}, walk.self);
+    for (int burst = 0; goes_on && burst < kBurstsOfWalk; ++burst) goes_on = take_burst(walk);
+    histories_[name].insert(std::move(walk.outputs));
+  }
+
+  bool judge(Walk& walk) {
+    const ProtocolTable& table = walk.config.table();
+    for (Item item = 0; item < words_.properties.size(); ++item) {
+      if (!words_.properties[item].obstacle.empty()) continue;
+      const auto failing = words_.properties[item].is_safety ? table.broken : table.unfulfilled;
+      bool fails = false;
+      const bool returns = run_plain(walk, [&] { fails = failing(walk.plain->data()).contains(item); });
+      if (returns && !fails) continue;
+      const Input input{Input::Kind::kProperty, item};
+      const auto paths = allowed(walk, kAnonymous, {}, input, 0);
+      if (paths && paths->empty()) differ(walk, input, machine_.place_of_handler(Input::Kind::kOutput));
+      if (!returns || !paths || difference_) return false;
+    }
+    return true;
+  }
+
+  bool step_monitor(Walk& walk, const Input& input, FunctionRef<void()> plain) {
+    const bool is_output = input.kind == Input::Kind::kOutput;
+    const Path* path = is_output
+                           ? next_path(walk, walk.records.name_of(walk.self), walk.records.of(walk.self), input, 0)
+                           : next_path(walk, kAnonymous, {}, input, 0);
+    if (path == nullptr) return false;
+    if (!run_plain(walk, plain)) differ(walk, input, path->place);
+    if (is_output) walk.records.take(*path, walk.self, walk.self);
+    walk.control = path->control;
+    return !difference_ && judge(walk);
+  }
+
+  // Processes mostly emit alike, or nearly every walk would break agreement at once.
+  void walk_monitor(Walk& walk) {
+    const std::vector<std::uint32_t> ids = shuffled(walk.config.n);
+    ProcessSet correct;
+    for (const std::uint32_t id : std::span(ids).subspan(rng_.below(walk.config.t + 1))) {
+      correct.insert(ProcessId{id});
+      walk.records.of(id) = words_.correct;
+    }
+    if (!step_monitor(walk, {Input::Kind::kMonitorStart}, [&] { *walk.plain = Erased::problem(walk.config, correct); }))
+      return;
+    const std::vector<Item>* history = nullptr;
+    for (const std::uint32_t id : shuffled(walk.config.n)) {
+      const std::set<std::vector<Item>>& known = histories_[walk.records.name_of(id)];
+      if (known.empty() || (!words_.is_uniform && !correct.contains(ProcessId{id}))) continue;
+      if (history == nullptr || !known.contains(*history) || rng_.below(walk.config.n) == 0) history = &pick(known);
+      walk.self = id;
+      for (const Item output : *history) {
+        const Input input{Input::Kind::kOutput, output};
+        const auto observe = [&] {
+          walk.config.table().observe(walk.plain->data(), ProcessId{id},
+                                      plain_value<Erased::Output>(walk, input).data());
+        };
+        if (!step_monitor(walk, input, observe)) return;
+      }
+    }
+  }
+
+  const Code& code_;
+  Machine machine_;  // without twins, so its paths are exact
+  const Vocabulary& words_ = machine_.vocabulary();
+  Arithmetic arithmetic_;
+  Rng rng_{1};  // a proof does not depend on --seed
+  std::map<std::tuple<Who, Item, Record, Input>, std::vector<Path>, std::less<>> paths_;
+  std::vector<Item> heard_;                               // the messages that may come from others
+  std::map<Who, std::set<std::vector<Item>>> histories_;  // the outputs of the walks of processes with this name
+  std::size_t steps_ = 0;
+  std::size_t new_paths_ = 0;
+  std::optional<NotDerivable> difference_;
+};
+
+}  // namespace
+
+void require_equal_builds(const Code& code, std::vector<std::int64_t> integers,
+                          std::span<const ErasedConfig> instances) {
+  if (instances.empty()) return;
+  if (const auto difference = Lockstep(code, std::move(integers)).run(instances)) throw NotDerivable(*difference);
+}
+
+}  // namespace parley::derive::cpp
