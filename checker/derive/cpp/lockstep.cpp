@@ -20,13 +20,16 @@ constexpr std::size_t kLockstepSteps = 40'000;
 constexpr std::size_t kLockstepPaths = 20'000;
 // A step counts records, and so many take as long as the rest of it.
 constexpr std::uint32_t kRecordsOfStep = 32;
-// Each passes at most one stage of a protocol, and most pass none.
-constexpr int kBurstsOfWalk = 12;
+// A walk ends after so many bursts in a row that lead to no new control.
+constexpr int kIdleBursts = 8;
+// Of messages, until one is found on which the process may act.
+constexpr int kDrawsOfBurst = 32;
 
 // What a step does to others, without the numbers of either build: a kind, a receiver and an encoded value.
 using Deed = std::tuple<Effect::Kind, Who, Bytes>;
 
-std::vector<Deed> deeds_of(const Effects<Erased>& effects) {
+// The path of a step that leaves within_bounds has no timers.
+std::vector<Deed> deeds_of(const Effects<Erased>& effects, bool with_timers) {
   using Kind = Effect::Kind;
   std::vector<Deed> deeds;
   const auto add = [&](Kind kind, Who to, const reflect::Value& value) {
@@ -38,6 +41,7 @@ std::vector<Deed> deeds_of(const Effects<Erased>& effects) {
     if (const auto* all = std::get_if<Broadcast<Erased>>(&effect)) add(Kind::kSend, kAllOthers, all->message);
     if (const auto* some = std::get_if<Multicast<Erased>>(&effect)) add(Kind::kSend, kAnonymous, some->message);
     if (const auto* emit = std::get_if<Emit<Erased>>(&effect)) add(Kind::kEmit, kSelf, emit->output);
+    if (!with_timers) continue;
     if (const auto* set = std::get_if<SetTimer<Erased>>(&effect)) add(Kind::kSetTimer, kSelf, set->timer);
     if (const auto* cancel = std::get_if<CancelTimer<Erased>>(&effect)) add(Kind::kCancelTimer, kSelf, cancel->timer);
   }
@@ -59,21 +63,18 @@ class Lockstep {
  public:
   Lockstep(const Code& code, std::vector<std::int64_t> integers) : code_(code), machine_(code, {std::move(integers)}) {}
 
-  // Returns what tells the builds apart, if anything does.
-  std::optional<NotDerivable> run(std::span<const ErasedConfig> instances) try {
+  void run(std::span<const ErasedConfig> instances) {
     begin();
     for (const auto walk_through : {&Lockstep::walk_process, &Lockstep::walk_monitor})
-      for (steps_ = new_paths_ = 0; steps_ < kLockstepSteps && !difference_; ++steps_) {
+      for (steps_ = new_paths_ = 0; steps_ < kLockstepSteps; ++steps_) {
         if (words_.is_stale) begin();
         const ErasedConfig& config = instances[std::min(rng_.below(instances.size()), rng_.below(instances.size()))];
+        // The code itself may name a process that the smallest instances lack.
         if (std::ranges::any_of(words_.names, [&](Who name) { return std::cmp_greater_equal(name, config.n); }))
           continue;
         Walk walk{config, InstanceRecords(words_, config.n, config.t)};
         (this->*walk_through)(walk);
       }
-    return difference_;
-  } catch (const NotDerivable&) {  // the proof names such an obstacle, if it reaches it
-    return std::nullopt;
   }
 
  private:
@@ -99,47 +100,45 @@ class Lockstep {
     return ids;
   }
 
-  // None if the walk cannot go on.
-  std::optional<std::vector<const Path*>> allowed(Walk& walk, Who name, const Record& own, const Input& input,
-                                                  std::uint32_t origin) {
-    steps_ += 1 + walk.config.n / kRecordsOfStep;
-    if (steps_ > kLockstepSteps) return std::nullopt;
-    auto known = paths_.find(std::tie(name, walk.control, own, input));
+  // Null if the walk cannot go on.
+  const std::vector<Path>* paths_of(Who name, Item control, const Record& own, const Input& input) {
+    auto known = paths_.find(std::tie(name, control, own, input));
     if (known == paths_.end()) {
-      if (new_paths_ >= kLockstepPaths) return std::nullopt;
+      if (new_paths_ >= kLockstepPaths || words_.is_stale) return nullptr;
       const auto is_feasible = [&](const Constraints& condition) {
         return arithmetic_.is_feasible(joined(facts_of(words_), condition));
       };
-      std::vector<Path> found = machine_.paths(name, walk.control, own, {input}, is_feasible);
+      std::vector<Path> found = machine_.paths(name, control, own, {input}, is_feasible);
       new_paths_ += found.size() + 1;
-      known = paths_.emplace(std::tuple{name, walk.control, own, input}, std::move(found)).first;
+      known = paths_.emplace(std::tuple{name, control, own, input}, std::move(found)).first;
     }
-    if (words_.is_stale) return std::nullopt;
-    std::vector<const Path*> paths;
-    for (const Path& path : known->second)
-      if (walk.records.allows(path, origin)) paths.push_back(&path);
-    return paths;
+    return words_.is_stale ? nullptr : &known->second;
   }
 
   // One of those that the records allow, which differ in their draws. Null if the walk ends.
   const Path* next_path(Walk& walk, Who name, const Record& own, const Input& input, std::uint32_t origin) {
-    const auto paths = allowed(walk, name, own, input, origin);
-    if (paths && paths->empty()) differ(walk, input, machine_.place_of_handler(input.kind));
-    if (!paths || paths->empty()) return nullptr;
-    const Path* path = pick(*paths);
-    const bool is_followed = path->ending == Path::Ending::kReturns && machine_.state_of(path->control);
-    return is_followed ? path : nullptr;
+    steps_ += 1 + walk.config.n / kRecordsOfStep;
+    const std::vector<Path>* paths = steps_ > kLockstepSteps ? nullptr : paths_of(name, walk.control, own, input);
+    if (paths == nullptr) return nullptr;
+    std::vector<const Path*> allowed;
+    for (const Path& path : *paths)
+      if (walk.records.allows(path, origin)) allowed.push_back(&path);
+    if (allowed.empty()) throw difference(walk, input, machine_.place_of_handler(input.kind));
+    const Path* path = pick(allowed);
+    return path->ending == Path::Ending::kReturns || path->ending == Path::Ending::kLeavesBounds ? path : nullptr;
   }
 
-  void differ(const Walk& walk, const Input& input, const SourceLine& place) {
+  NotDerivable difference(const Walk& walk, const Input& input, const SourceLine& place) const {
     using Kind = Input::Kind;
-    const std::string occasion = input.kind == Kind::kProperty ? "on " + words_.properties[input.item].name
-                                 : input.kind == Kind::kStart || input.kind == Kind::kMonitorStart
-                                     ? "at the start"
-                                     : "after " + reflect::text_of(machine_.value_of(input));
-    difference_ = code_.places->obstacle_at(
-        place, fmt::format("the symbolic build and the ordinary one differ at n = {}, t = {}, {}; look for an operand "
-                           "that changes another, or code that tells a Count from a std::uint32_t",
+    std::string occasion = "at the start";
+    if (input.kind == Kind::kProperty) {
+      occasion = "on " + words_.properties[input.item].name;
+    } else if (input.kind != Kind::kStart && input.kind != Kind::kMonitorStart) {
+      occasion = "after " + reflect::text_of(machine_.value_of(input));
+    }
+    return code_.places->obstacle_at(
+        place, fmt::format("the symbolic build and the ordinary one differ at n = {}, t = {}, {}; look for operands "
+                           "that change the state or call choose, or for code that tells a Count from a std::uint32_t",
                            walk.config.n, walk.config.t, occasion));
   }
 
@@ -158,7 +157,8 @@ class Lockstep {
     return !failure;
   }
 
-  std::optional<std::vector<Deed>> plain_deeds(Walk& walk, const Path& path, std::uint32_t origin) const {
+  bool plain_agrees(Walk& walk, const Path& path, std::uint32_t origin) const {
+    bool is_inside = true;
     Effects<Erased> effects;
     Choices choices = Choices::lenient(path.draws);
     Context<Erased> context(ProcessId{walk.self}, effects, choices);
@@ -175,8 +175,10 @@ class Lockstep {
         table.on_message(config, walk.plain->data(), ProcessId{origin},
                          plain_value<Erased::Message>(walk, path.input).data(), sink);
       }
+      is_inside = table.within_bounds == nullptr || table.within_bounds(config, walk.plain->data());
     };
-    return run_plain(walk, step) ? std::optional(deeds_of(effects)) : std::nullopt;
+    return run_plain(walk, step) && is_inside == machine_.state_of(path.control).has_value() &&
+           deeds_of(effects, is_inside) == symbolic_deeds(walk, path, origin);
   }
 
   static Input input_of(const Effect& effect) {
@@ -212,11 +214,11 @@ class Lockstep {
   bool step_process(Walk& walk, const Input& input, std::uint32_t origin) {
     const Path* path = next_path(walk, walk.records.name_of(walk.self), walk.records.of(walk.self), input, origin);
     if (path == nullptr) return false;
-    if (plain_deeds(walk, *path, origin) != symbolic_deeds(walk, *path, origin)) differ(walk, input, path->place);
+    if (!plain_agrees(walk, *path, origin)) throw difference(walk, input, path->place);
     walk.records.take(*path, walk.self, origin);
     walk.control = path->control;
     for (const Effect& effect : path->effects) note_effect(walk, effect);
-    return !difference_;
+    return machine_.state_of(walk.control).has_value();
   }
 
   bool take_own_input(Walk& walk) {
@@ -226,14 +228,28 @@ class Lockstep {
     return step_process(walk, input, walk.self);
   }
 
+  // Most messages are for another round or stage, so a blind choice would not get far.
+  Item promising_message(Walk& walk) {
+    const auto acts = [&](const Path& path) { return path.control != walk.control || !path.effects.empty(); };
+    const Who name = walk.records.name_of(walk.self);
+    for (int draw = 0; draw < kDrawsOfBurst; ++draw) {
+      const Who origin = words_.names.empty() || rng_.chance(0.5) ? kAnonymous : pick(words_.names);
+      if (origin == name && name != kAnonymous) continue;
+      const Input input{Input::Kind::kMessage, pick(heard_), origin};
+      const std::vector<Path>* paths = paths_of(name, walk.control, walk.records.of(walk.self), input);
+      if (paths == nullptr || std::ranges::any_of(*paths, acts)) return input.item;
+    }
+    return pick(heard_);
+  }
+
   bool take_burst(Walk& walk) {
     while (!walk.own_inputs.empty() && rng_.chance(0.5))
       if (!take_own_input(walk)) return false;
     if (heard_.empty()) return true;
-    const Item message = pick(heard_);
+    const Item message = rng_.chance(0.75) ? promising_message(walk) : pick(heard_);
     std::vector<std::uint32_t> senders = shuffled(walk.config.n);
     std::erase(senders, walk.self);
-    if (rng_.chance(0.75)) senders.resize(1 + rng_.below(senders.size()));
+    if (rng_.chance(0.5)) senders.resize(1 + rng_.below(senders.size()));
     return std::ranges::all_of(senders, [&](std::uint32_t sender) {
       return step_process(walk, {Input::Kind::kMessage, message, walk.records.name_of(sender)}, sender);
     });
@@ -245,10 +261,13 @@ class Lockstep {
                                                     : rng_.below(walk.config.n));
     const Who name = walk.records.name_of(walk.self);
     bool goes_on = step_process(walk, {Input::Kind::kStart}, walk.self);
-    for (int burst = 0; goes_on && burst < kBurstsOfWalk; ++burst) goes_on = take_burst(walk);
+    Items controls;
+    for (int idle = 0; goes_on && idle < kIdleBursts; idle = controls.insert(walk.control).second ? 0 : idle + 1)
+      goes_on = take_burst(walk);
     histories_[name].insert(std::move(walk.outputs));
   }
 
+  // Only the paths on which a property fails are given, so the records must allow one.
   bool judge(Walk& walk) {
     const ProtocolTable& table = walk.config.table();
     for (Item item = 0; item < words_.properties.size(); ++item) {
@@ -257,10 +276,7 @@ class Lockstep {
       bool fails = false;
       const bool returns = run_plain(walk, [&] { fails = failing(walk.plain->data()).contains(item); });
       if (returns && !fails) continue;
-      const Input input{Input::Kind::kProperty, item};
-      const auto paths = allowed(walk, kAnonymous, {}, input, 0);
-      if (paths && paths->empty()) differ(walk, input, machine_.place_of_handler(Input::Kind::kOutput));
-      if (!returns || !paths || difference_) return false;
+      if (next_path(walk, kAnonymous, {}, {Input::Kind::kProperty, item}, 0) == nullptr || !returns) return false;
     }
     return true;
   }
@@ -271,10 +287,10 @@ class Lockstep {
                            ? next_path(walk, walk.records.name_of(walk.self), walk.records.of(walk.self), input, 0)
                            : next_path(walk, kAnonymous, {}, input, 0);
     if (path == nullptr) return false;
-    if (!run_plain(walk, plain)) differ(walk, input, path->place);
+    if (!run_plain(walk, plain)) throw difference(walk, input, path->place);
     if (is_output) walk.records.take(*path, walk.self, walk.self);
     walk.control = path->control;
-    return !difference_ && judge(walk);
+    return judge(walk);
   }
 
   // Processes mostly emit alike, or nearly every walk would break agreement at once.
@@ -314,15 +330,13 @@ class Lockstep {
   std::map<Who, std::set<std::vector<Item>>> histories_;  // the outputs of the walks of processes with this name
   std::size_t steps_ = 0;
   std::size_t new_paths_ = 0;
-  std::optional<NotDerivable> difference_;
 };
 
 }  // namespace
 
 void require_equal_builds(const Code& code, std::vector<std::int64_t> integers,
                           std::span<const ErasedConfig> instances) {
-  if (instances.empty()) return;
-  if (const auto difference = Lockstep(code, std::move(integers)).run(instances)) throw NotDerivable(*difference);
+  Lockstep(code, std::move(integers)).run(instances);
 }
 
 }  // namespace parley::derive::cpp

@@ -12,8 +12,8 @@
 
 namespace parley::derive::cpp {
 
-// Throws NotDerivable if the builds differ. Earlier instances get more walks.
-// REQUIRES: each instance is valid, and within the resilience of `code`.
+// Throws NotDerivable, also if the builds differ. Earlier instances get more walks.
+// REQUIRES: there are instances, and each is valid and within the resilience of `code`.
 void require_equal_builds(const Code& code, std::vector<std::int64_t> integers,
                           std::span<const ErasedConfig> instances);
 

@@ -43,17 +43,23 @@ std::int64_t resilience_of(const ProtocolModule& module, const Experiment& exper
   return least.value_or(1);
 }
 
-// The three least n for each t have every remainder of a threshold's division by 2 or 3. The parameters may name a
-// process that all of those lack.
+// For each t, the three least n give every remainder of a division by 2 or 3, and a fourth lies far from the bound.
 std::vector<ErasedConfig> compared_instances(const ProtocolModule& module, const Experiment& experiment,
-                                             std::int64_t resilience) {
-  const auto factor = static_cast<std::uint32_t>(std::max<std::int64_t>(resilience, 1));
+                                             const derive::cpp::Code& code) {
+  const auto least_n = [&](std::uint32_t t) {
+    const std::int64_t last_name = code.names.empty() ? 0 : *code.names.rbegin();
+    return static_cast<std::uint32_t>(std::max(std::max<std::int64_t>(code.resilience, 1) * t, last_name) + 1);
+  };
   std::vector<ErasedConfig> instances;
   for (std::uint32_t t = 1; t <= kLargestCompared; ++t)
-    for (std::uint32_t n = factor * t + 1; n <= factor * t + 3; ++n)
+    for (const std::uint32_t n : {least_n(t), least_n(t) + 1, least_n(t) + 2, 2 * least_n(t)})
       if (auto config = config_at(module, experiment, n, t)) instances.push_back(*std::move(config));
-  if (instances.empty() && experiment.t >= 1 && experiment.n > factor * experiment.t)
+  if (experiment.t >= 1 && experiment.n >= least_n(static_cast<std::uint32_t>(experiment.t)))
     instances.push_back(honest_config<Erased>(experiment));
+  if (instances.empty())
+    throw code.places->obstacle_at(code.places->of_word("validate"),
+                                   "validate refuses each small size at which the two builds would be compared; give "
+                                   "the experiment an n and a t >= 1 that it accepts");
   return instances;
 }
 
@@ -96,8 +102,7 @@ class CompiledHandlers final : public derive::Handlers {
       if (const std::vector<std::uint64_t>& given = experiment.explore.values; !given.empty())
         integers = {given.begin(), given.end()};
       derive::cpp::Coverage coverage = derive::cpp::integers_to_cover(code_, std::move(integers));
-      derive::cpp::require_equal_builds(code_, coverage.integers,
-                                        compared_instances(module, experiment, code_.resilience));
+      derive::cpp::require_equal_builds(code_, coverage.integers, compared_instances(module, experiment, code_));
       machine_.emplace(code_, std::move(coverage));
     } catch (const derive::NotDerivable& obstacle) {
       obstacle_ = obstacle.what();
@@ -163,7 +168,7 @@ std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path&
 world::Scope scope_of_compiled_handlers(const Experiment& experiment) {
   world::Scope scope;
   scope.limit("overflow", true, "n up to a million, where no Count overflows");
-  scope.limit("builds", true, "that the symbolic build equals the ordinary one is only tested, at small n");
+  scope.limit("builds", true, "that the symbolic build equals the ordinary one is only tested, by random steps");
   scope.limit("apply", loaded_module(experiment.protocol).table->facts.has_records,
               "apply is not followed, so a failure in it may be missed");
   return scope;

@@ -16,6 +16,9 @@ WAYS = {
     "receiver": "after Announce|at the start",
     "timer": "after Retry",
     "start": "at the start",
+    "last_stage": "after Ready",
+    "bounds": "after (Echo|Announce)",
+    "large_n": "after (Echo|Announce)",
     "monitor": "on agreement",
     "progress": "on validity",
 }
@@ -34,9 +37,9 @@ class Builds(Case):
                 self.assertEqual(self.verify(3, way), {"unknown"})
                 self.assertRegex(self.said, rf"two_faced.hpp:\d+: .* differ at n = \d+, t = [3-8], ({occasion})")
 
-    def test_the_builds_are_compared_at_the_given_size_if_smaller_ones_lack_the_sender(self):
+    def test_the_builds_are_compared_at_sizes_that_have_the_sender(self):
         self.assertEqual(self.verify(3, "quorum", "--set n=61 --set t=20 --set parameters/sender=60"), {"unknown"})
-        self.assertIn("differ at n = 61, t = 20", self.said)
+        self.assertIn("the ordinary one differ", self.said)
 
     def test_the_flaw_is_real(self):
         self.parley(1, f"attack --source '{SOURCE}' --set n=10 --set t=3 --set parameters/way=monitor", "agreement")

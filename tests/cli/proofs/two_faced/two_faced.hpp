@@ -12,13 +12,30 @@ constexpr bool kAreAlike = false;
 template <class T>
 constexpr bool kAreAlike<T, T> = true;
 
-enum class Way : std::uint8_t { kNone, kQuorum, kValue, kReceiver, kTimer, kStart, kFailure, kMonitor, kProgress };
+enum class Way : std::uint8_t {
+  kNone,
+  kQuorum,
+  kValue,
+  kReceiver,
+  kTimer,
+  kStart,
+  kFailure,
+  kMonitor,
+  kProgress,
+  kLastStage,
+  kBounds,
+  kLargeN,
+};
+enum class Stage : std::uint8_t { kA, kB, kC, kD, kE, kF, kG, kH, kI, kJ, kK, kLast };
 
 struct Announce {
   bool bit = false;
 };
 struct Echo {
   bool bit = false;
+};
+struct Ready {
+  Stage stage = Stage::kA;
 };
 struct Retry {};
 
@@ -57,21 +74,24 @@ struct Protocol {
   using Config = two_faced::Config;
   struct State {
     std::array<ProcessSet, 2> echoes;
+    Stage stage = Stage::kA;
+    ProcessSet ready;
     bool has_echoed = false;
     bool has_delivered = false;
   };
-  using Message = std::variant<Announce, Echo>;
+  using Message = std::variant<Announce, Echo, Ready>;
   using Timer = Retry;
   using Output = Echo;
   using Problem = Properties;
   static constexpr std::string_view kName = "two_faced";
 
-  static std::optional<ConfigProblem> validate(const Config& config) {
-    if (config.sender.value >= config.n) return ConfigProblem{"sender", "must be below n"};
-    return check_resilience(config.n, config.t, 3);
-  }
+  static std::optional<ConfigProblem> validate(const Config& config) { return check_resilience(config.n, config.t, 3); }
   static Problem problem(const Config& config, const ProcessSet& correct) {
     return {correct.contains(config.sender), config.is(Way::kMonitor), config.is(Way::kProgress), correct, {}, {}};
+  }
+
+  static bool within_bounds(const Config& config, const State& state) {
+    return config.way != Way::kBounds || config.is(Way::kBounds) || config.t < 3 || !state.has_delivered;
   }
 
   static void on_start(const Config& config, State& state, Context<Protocol>& context) {
@@ -88,10 +108,20 @@ struct Protocol {
   static void on_message(const Config& config, State& state, ProcessId from, const Message& message,
                          Context<Protocol>& context) {
     if (const auto* heard = std::get_if<Echo>(&message)) return count(config, state, from, heard->bit, context);
+    if (const auto* ready = std::get_if<Ready>(&message)) return advance(config, state, from, ready->stage, context);
     if (from == config.sender) echo(config, state, std::get<Announce>(message).bit, context);
   }
 
  private:
+  static void advance(const Config& config, State& state, ProcessId from, Stage stage, Context<Protocol>& context) {
+    if (config.way != Way::kLastStage || stage != state.stage || stage == Stage::kLast) return;
+    state.ready.insert(from);
+    if (state.ready.size() + config.t < config.n) return;
+    state.ready = {};
+    state.stage = static_cast<Stage>(std::to_underlying(stage) + 1);
+    if (state.stage == Stage::kLast && config.is(Way::kLastStage)) context.emit(Echo{false});
+  }
+
   static void echo(const Config& config, State& state, bool bit, Context<Protocol>& context) {
     if (std::exchange(state.has_echoed, true)) return;
     if (config.is(Way::kReceiver)) {
@@ -108,7 +138,7 @@ struct Protocol {
     const Count quorum = (config.n + config.t) / 2 + (config.is(Way::kQuorum) ? 0 : 1);
     if (echoes.size() < quorum || std::exchange(state.has_delivered, true)) return;
     check(!config.is(Way::kFailure), "it delivers only in the symbolic build");
-    context.emit(Echo{bit && !config.is(Way::kValue)});
+    context.emit(Echo{bit && !config.is(Way::kValue) && !(config.is(Way::kLargeN) && config.n > 6 * config.t)});
   }
 };
 
