@@ -163,6 +163,9 @@ class Handlers {
   // the property is not true.
   virtual std::vector<Path> paths(Who name, Item control, const Record& own, const std::vector<Input>& inputs,
                                   Feasibility is_feasible) = 0;
+
+  // Before a proof is reported: whatever test the language has of the contract.
+  virtual void test_contract() {}
 };
 
 }  // namespace parley::derive

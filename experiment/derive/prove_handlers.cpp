@@ -323,13 +323,22 @@ class HandlerProver {
     std::optional<VerbResult> finding = runs_.attack(least_size(1), proved, kRunsAfterProof);
     if (!finding && hosted_protocol() == nullptr)
       finding = runs_.attack(least_size(2), proved, kCompiledRunsAfterProof);
-    if (!finding) return;
-    const std::string violated = finding->traces.front().trace.violation;
-    if (convict(*std::move(finding), result_)) verdict_on(violated, result_).note += ", which the automaton lacks";
+    if (finding) {
+      const std::string violated = finding->traces.front().trace.violation;
+      if (convict(*std::move(finding), result_)) verdict_on(violated, result_).note += ", which the automaton lacks";
+      return withdraw_proofs(fmt::format("the code violates {} in a run that the automaton lacks", violated));
+    }
+    try {
+      steps_.handlers().test_contract();
+    } catch (const derive::NotDerivable& breach) {
+      withdraw_proofs(breach.what());
+    }
+  }
+
+  void withdraw_proofs(const std::string& why) {
     for (PropertyVerdict& verdict : result_.verdicts)
       if (verdict.verdict == Verdict::kHolds)
-        verdict = unknown_verdict(verdict.property, VerdictReason::kNotChecked,
-                                  fmt::format("the code violates {} in a run that the automaton lacks", violated));
+        verdict = unknown_verdict(verdict.property, VerdictReason::kNotChecked, why);
   }
 
   derive::Steps steps_;

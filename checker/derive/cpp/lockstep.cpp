@@ -16,8 +16,8 @@ namespace parley::derive::cpp {
 namespace {
 
 // Of the process, and again of the monitor. Together they take a few tenths of a second.
-constexpr std::size_t kLockstepSteps = 40'000;
-constexpr std::size_t kLockstepPaths = 20'000;
+constexpr std::size_t kLockstepSteps = 100'000;
+constexpr std::size_t kLockstepPaths = 30'000;
 // A step counts records, and so many take as long as the rest of it.
 constexpr std::uint32_t kRecordsOfStep = 32;
 // A walk ends after so many bursts in a row that lead to no new control.
@@ -242,6 +242,23 @@ class Lockstep {
     return pick(heard_);
   }
 
+  // A step that is compared and then taken back.
+  void try_step(Walk& walk, const Input& input, std::uint32_t origin) {
+    const Path* path = next_path(walk, walk.records.name_of(walk.self), walk.records.of(walk.self), input, origin);
+    if (path == nullptr) return;
+    auto kept = std::exchange(walk.plain, std::make_unique<reflect::Value>(*walk.plain));
+    if (!plain_agrees(walk, *path, origin)) throw difference(walk, input, path->place);
+    walk.plain = std::move(kept);
+  }
+
+  // A timer or another message may meet a count at its very threshold, which a burst soon passes.
+  void glance_aside(Walk& walk) {
+    if (!walk.own_inputs.empty()) try_step(walk, pick(walk.own_inputs), walk.self);
+    const auto sender = static_cast<std::uint32_t>(rng_.below(walk.config.n));
+    if (sender != walk.self)
+      try_step(walk, {Input::Kind::kMessage, pick(heard_), walk.records.name_of(sender)}, sender);
+  }
+
   bool take_burst(Walk& walk) {
     while (!walk.own_inputs.empty() && rng_.chance(0.5))
       if (!take_own_input(walk)) return false;
@@ -251,7 +268,9 @@ class Lockstep {
     std::erase(senders, walk.self);
     if (rng_.chance(0.5)) senders.resize(1 + rng_.below(senders.size()));
     return std::ranges::all_of(senders, [&](std::uint32_t sender) {
-      return step_process(walk, {Input::Kind::kMessage, message, walk.records.name_of(sender)}, sender);
+      if (!step_process(walk, {Input::Kind::kMessage, message, walk.records.name_of(sender)}, sender)) return false;
+      glance_aside(walk);
+      return true;
     });
   }
 
@@ -276,7 +295,8 @@ class Lockstep {
       bool fails = false;
       const bool returns = run_plain(walk, [&] { fails = failing(walk.plain->data()).contains(item); });
       if (returns && !fails) continue;
-      if (next_path(walk, kAnonymous, {}, {Input::Kind::kProperty, item}, 0) == nullptr || !returns) return false;
+      next_path(walk, kAnonymous, {}, {Input::Kind::kProperty, item}, 0);
+      if (!returns) return false;
     }
     return true;
   }

@@ -9,6 +9,7 @@
 #include "experiment/modules/loaded.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/sanitizer.hpp"
+#include "support/contain.hpp"
 #include "targets/compiled/compile.hpp"
 #include "targets/protocol/proofs/symbolic_build.hpp"
 
@@ -18,14 +19,17 @@ namespace {
 // The largest t at which the two builds are compared. A walk's length grows with n.
 constexpr std::uint32_t kLargestCompared = 8;
 
-// None if validate() refuses that size.
+// None if validate() refuses that size, be it by a failure.
 std::optional<ErasedConfig> config_at(const ProtocolModule& module, const Experiment& experiment, std::uint32_t n,
                                       std::uint32_t t) {
   const auto read = [&](const ParameterType& type, void* config) {
     parameters_detail::read_object(experiment.parameters(), type, config, true);
   };
   ErasedConfig config = module.configure({n, t, experiment.network.topology, read});
-  return Erased::validate(config) ? std::nullopt : std::optional(std::move(config));
+  constexpr std::uint32_t kWithinOneStep = 0;
+  bool is_valid = false;
+  contain([&] { is_valid = !Erased::validate(config); }, kWithinOneStep);
+  return is_valid ? std::optional(std::move(config)) : std::nullopt;
 }
 
 // The greatest r such that validate() accepts no n <= r * t, at these t. The scope names it. With the last t, every n
@@ -83,7 +87,8 @@ class WithoutProbe {
 class CompiledHandlers final : public derive::Handlers {
  public:
   CompiledHandlers(const std::filesystem::path& folder, const Experiment& experiment, const std::atomic<bool>* stop)
-      : folder_(read_source_folder(folder, installation().includes)),
+      : experiment_(experiment),
+        folder_(read_source_folder(folder, installation().includes)),
         places_(folder_),
         without_probe_(*loaded_module(experiment.protocol).table, folder) {
     try {
@@ -101,9 +106,7 @@ class CompiledHandlers final : public derive::Handlers {
       std::set<std::int64_t> integers{0, 1};
       if (const std::vector<std::uint64_t>& given = experiment.explore.values; !given.empty())
         integers = {given.begin(), given.end()};
-      derive::cpp::Coverage coverage = derive::cpp::integers_to_cover(code_, std::move(integers));
-      derive::cpp::require_equal_builds(code_, coverage.integers, compared_instances(module, experiment, code_));
-      machine_.emplace(code_, std::move(coverage));
+      machine_.emplace(code_, derive::cpp::integers_to_cover(code_, std::move(integers)));
     } catch (const derive::NotDerivable& obstacle) {
       obstacle_ = obstacle.what();
     }
@@ -117,6 +120,12 @@ class CompiledHandlers final : public derive::Handlers {
   std::vector<derive::Path> paths(derive::Who name, derive::Item control, const derive::Record& own,
                                   const std::vector<derive::Input>& inputs, derive::Feasibility is_feasible) override {
     return machine_->paths(name, control, own, inputs, is_feasible);
+  }
+  void test_contract() override {
+    derive::cpp::Code code = code_;
+    code.stop = nullptr;  // it is brief, and a proof stands although another property has used up the time
+    derive::cpp::require_equal_builds(code, {std::from_range, machine_->integers()},
+                                      compared_instances(loaded_module(experiment_.protocol), experiment_, code_));
   }
 
  private:
@@ -149,6 +158,7 @@ class CompiledHandlers final : public derive::Handlers {
     derive::cpp::require_plain_values(*exported.message->type, *exported.timer->type, *exported.output->type, places_);
   }
 
+  const Experiment& experiment_;
   SourceFolder folder_;
   SourcePlaces places_;
   WithoutProbe without_probe_;

@@ -19,6 +19,8 @@ WAYS = {
     "last_stage": "after Ready",
     "bounds": "after (Echo|Announce)",
     "large_n": "after (Echo|Announce)",
+    "late_timer": "after Retry",
+    "beside_unfollowed": "on agreement",
     "monitor": "on agreement",
     "progress": "on validity",
 }
@@ -34,7 +36,8 @@ class Builds(Case):
     def test_no_flaw_of_the_ordinary_build_alone_is_proved(self):
         for way, occasion in WAYS.items():
             with self.subTest(way):
-                self.assertEqual(self.verify(3, way), {"unknown"})
+                name = "validity" if way == "progress" else "agreement"
+                self.assertEqual(self.verify(3, way, f"--spec {name}"), {"unknown"})
                 self.assertRegex(self.said, rf"two_faced.hpp:\d+: .* differ at n = \d+, t = [3-8], ({occasion})")
 
     def test_the_builds_are_compared_at_sizes_that_have_the_sender(self):

@@ -25,6 +25,8 @@ enum class Way : std::uint8_t {
   kLastStage,
   kBounds,
   kLargeN,
+  kLateTimer,
+  kBesideUnfollowed,
 };
 enum class Stage : std::uint8_t { kA, kB, kC, kD, kE, kF, kG, kH, kI, kJ, kK, kLast };
 
@@ -57,6 +59,7 @@ struct Properties {
   bool is_sent = false;
   bool allows_only_one = false;
   bool keeps_waiting = false;
+  bool loops = false;  // which no proof follows
   ProcessSet waiting;
   std::optional<bool> first;
   PropertySet violations;
@@ -67,7 +70,10 @@ struct Properties {
     if (!keeps_waiting) waiting.erase(who);
   }
   PropertySet broken() const { return violations; }
-  PropertySet unfulfilled() const { return is_sent && !waiting.empty() ? PropertySet::of(kValidity) : PropertySet{}; }
+  PropertySet unfulfilled() const {
+    if (loops) waiting.for_each([](ProcessId /*id*/) {});
+    return is_sent && !waiting.empty() ? PropertySet::of(kValidity) : PropertySet{};
+  }
 };
 
 struct Protocol {
@@ -85,9 +91,18 @@ struct Protocol {
   using Problem = Properties;
   static constexpr std::string_view kName = "two_faced";
 
-  static std::optional<ConfigProblem> validate(const Config& config) { return check_resilience(config.n, config.t, 3); }
+  static std::optional<ConfigProblem> validate(const Config& config) {
+    check(config.way != Way::kNone || config.n <= 40, "a failure refuses a size too");
+    return check_resilience(config.n, config.t, 3);
+  }
   static Problem problem(const Config& config, const ProcessSet& correct) {
-    return {correct.contains(config.sender), config.is(Way::kMonitor), config.is(Way::kProgress), correct, {}, {}};
+    Problem monitor;
+    monitor.loops = config.way == Way::kBesideUnfollowed;
+    monitor.is_sent = monitor.loops || correct.contains(config.sender);
+    monitor.allows_only_one = config.is(Way::kMonitor) || config.is(Way::kBesideUnfollowed);
+    monitor.keeps_waiting = config.is(Way::kProgress);
+    monitor.waiting = correct;
+    return monitor;
   }
 
   static bool within_bounds(const Config& config, const State& state) {
@@ -103,6 +118,8 @@ struct Protocol {
 
   static void on_timer(const Config& config, State& state, const Retry& /*timer*/, Context<Protocol>& context) {
     if (config.is(Way::kTimer) && state.has_echoed) context.emit(Echo{false});
+    if (config.is(Way::kLateTimer) && state.stage == Stage::kD && state.ready.size() + config.t + 1 == config.n)
+      context.emit(Echo{false});
   }
 
   static void on_message(const Config& config, State& state, ProcessId from, const Message& message,
@@ -114,10 +131,14 @@ struct Protocol {
 
  private:
   static void advance(const Config& config, State& state, ProcessId from, Stage stage, Context<Protocol>& context) {
-    if (config.way != Way::kLastStage || stage != state.stage || stage == Stage::kLast) return;
+    const Stage last = config.way == Way::kLastStage   ? Stage::kLast
+                       : config.way == Way::kLateTimer ? Stage::kE
+                                                       : Stage::kA;
+    if (stage != state.stage || stage == last) return;
     state.ready.insert(from);
     if (state.ready.size() + config.t < config.n) return;
     state.ready = {};
+    context.set_timer(Retry{}, Ticks{5});
     state.stage = static_cast<Stage>(std::to_underlying(stage) + 1);
     if (state.stage == Stage::kLast && config.is(Way::kLastStage)) context.emit(Echo{false});
   }
