@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <limits>
 #include <numeric>
 
 #include "checker/derive/instance_records.hpp"
@@ -22,8 +23,8 @@ constexpr std::size_t kLockstepPaths = 30'000;
 constexpr std::uint32_t kRecordsOfStep = 32;
 // A walk ends after so many bursts in a row that lead to no new control.
 constexpr int kIdleBursts = 8;
-// Of messages, until one is found on which the process may act.
-constexpr int kDrawsOfBurst = 32;
+// Of messages, among which a burst chooses.
+constexpr int kDrawsOfBurst = 24;
 
 // What a step does to others, without the numbers of either build: a kind, a receiver and an encoded value.
 using Deed = std::tuple<Effect::Kind, Who, Bytes>;
@@ -56,6 +57,7 @@ struct Walk {
   Item control = 0;
   std::unique_ptr<reflect::Value> plain = std::make_unique<reflect::Value>();  // the state, or the monitor
   std::vector<Input> own_inputs = {};                                          // timers, and messages to itself
+  double haste = 0;  // the odds of taking one of those before a burst
   std::vector<Item> outputs = {};
 };
 
@@ -83,6 +85,8 @@ class Lockstep {
     machine_.begin();
     paths_.clear();
     heard_.clear();
+    bursts_.clear();
+    targets_.clear();
     if (!words_.is_byzantine) return;
     heard_.resize(words_.messages.size());
     std::ranges::iota(heard_, 0);
@@ -228,18 +232,29 @@ class Lockstep {
     return step_process(walk, input, walk.self);
   }
 
-  // Most messages are for another round or stage, so a blind choice would not get far.
+  // The controls after the paths that do anything. As a guide, those for any one own record will do.
+  const Items& targets_of(Walk& walk, const Input& input) {
+    const auto [entry, is_new] = targets_.try_emplace({walk.control, input});
+    if (!is_new) return entry->second;
+    if (const auto* paths = paths_of(walk.records.name_of(walk.self), walk.control, walk.records.of(walk.self), input))
+      for (const Path& path : *paths)
+        if (path.control != walk.control || !path.effects.empty()) entry->second.insert(path.control);
+    return entry->second;
+  }
+
+  // Most messages are for another round or stage, so a blind choice would not get far. Of those on which the process
+  // may act, this takes the one that leads where walks have spent the fewest bursts, which keeps them from dead ends.
   Item promising_message(Walk& walk) {
-    const auto acts = [&](const Path& path) { return path.control != walk.control || !path.effects.empty(); };
     const Who name = walk.records.name_of(walk.self);
+    std::pair best{std::numeric_limits<std::size_t>::max(), pick(heard_)};
     for (int draw = 0; draw < kDrawsOfBurst; ++draw) {
       const Who origin = words_.names.empty() || rng_.chance(0.5) ? kAnonymous : pick(words_.names);
       if (origin == name && name != kAnonymous) continue;
       const Input input{Input::Kind::kMessage, pick(heard_), origin};
-      const std::vector<Path>* paths = paths_of(name, walk.control, walk.records.of(walk.self), input);
-      if (paths == nullptr || std::ranges::any_of(*paths, acts)) return input.item;
+      for (const Item target : targets_of(walk, input))
+        if (bursts_[target] < best.first) best = {bursts_[target], input.item};
     }
-    return pick(heard_);
+    return best.second;
   }
 
   // A step that is compared and then taken back.
@@ -260,9 +275,10 @@ class Lockstep {
   }
 
   bool take_burst(Walk& walk) {
-    while (!walk.own_inputs.empty() && rng_.chance(0.5))
+    while (!walk.own_inputs.empty() && rng_.chance(walk.haste))
       if (!take_own_input(walk)) return false;
     if (heard_.empty()) return true;
+    ++bursts_[walk.control];
     const Item message = rng_.chance(0.75) ? promising_message(walk) : pick(heard_);
     std::vector<std::uint32_t> senders = shuffled(walk.config.n);
     std::erase(senders, walk.self);
@@ -279,6 +295,7 @@ class Lockstep {
     walk.self = static_cast<std::uint32_t>(is_named ? static_cast<std::uint64_t>(pick(words_.names))
                                                     : rng_.below(walk.config.n));
     const Who name = walk.records.name_of(walk.self);
+    walk.haste = rng_.chance(0.5) ? 0.5 : 0.05;  // a timer that stays armed meets more states
     bool goes_on = step_process(walk, {Input::Kind::kStart}, walk.self);
     Items controls;
     for (int idle = 0; goes_on && idle < kIdleBursts; idle = controls.insert(walk.control).second ? 0 : idle + 1)
@@ -348,6 +365,8 @@ class Lockstep {
   std::map<std::tuple<Who, Item, Record, Input>, std::vector<Path>, std::less<>> paths_;
   std::vector<Item> heard_;                               // the messages that may come from others
   std::map<Who, std::set<std::vector<Item>>> histories_;  // the outputs of the walks of processes with this name
+  std::map<Item, std::size_t> bursts_;                    // by the control in which they began
+  std::map<std::pair<Item, Input>, Items> targets_;
   std::size_t steps_ = 0;
   std::size_t new_paths_ = 0;
 };
