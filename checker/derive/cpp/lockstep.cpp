@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <limits>
 #include <numeric>
 
 #include "checker/derive/instance_records.hpp"
@@ -16,9 +15,11 @@
 namespace parley::derive::cpp {
 namespace {
 
-// Of the process, and again of the monitor. Together they take a few tenths of a second.
-constexpr std::size_t kLockstepSteps = 100'000;
-constexpr std::size_t kLockstepPaths = 30'000;
+// The walks of the process, and then those of the monitor, end so many steps after the last new control.
+constexpr std::size_t kLockstepPatience = 100'000;
+// Either takes a few seconds. Only a protocol whose proof takes as long gets that far.
+constexpr std::size_t kLockstepSteps = 1'000'000;
+constexpr std::size_t kLockstepPaths = 300'000;
 // A step counts records, and so many take as long as the rest of it.
 constexpr std::uint32_t kRecordsOfStep = 32;
 // A walk ends after so many bursts in a row that lead to no new control.
@@ -68,7 +69,7 @@ class Lockstep {
   void run(std::span<const ErasedConfig> instances) {
     begin();
     for (const auto walk_through : {&Lockstep::walk_process, &Lockstep::walk_monitor})
-      for (steps_ = new_paths_ = 0; steps_ < kLockstepSteps; ++steps_) {
+      for (steps_ = new_paths_ = last_news_ = 0; has_steps_left(); ++steps_) {
         if (words_.is_stale) begin();
         const ErasedConfig& config = instances[std::min(rng_.below(instances.size()), rng_.below(instances.size()))];
         // The code itself may name a process that the smallest instances lack.
@@ -80,6 +81,8 @@ class Lockstep {
   }
 
  private:
+  bool has_steps_left() const { return steps_ < std::min(last_news_ + kLockstepPatience, kLockstepSteps); }
+
   // Outputs keep their numbers, and so do the histories.
   void begin() {
     machine_.begin();
@@ -122,7 +125,7 @@ class Lockstep {
   // One of those that the records allow, which differ in their draws. Null if the walk ends.
   const Path* next_path(Walk& walk, Who name, const Record& own, const Input& input, std::uint32_t origin) {
     steps_ += 1 + walk.config.n / kRecordsOfStep;
-    const std::vector<Path>* paths = steps_ > kLockstepSteps ? nullptr : paths_of(name, walk.control, own, input);
+    const std::vector<Path>* paths = has_steps_left() ? paths_of(name, walk.control, own, input) : nullptr;
     if (paths == nullptr) return nullptr;
     std::vector<const Path*> allowed;
     for (const Path& path : *paths)
@@ -232,6 +235,10 @@ class Lockstep {
     return step_process(walk, input, walk.self);
   }
 
+  void count_burst(Item control) {
+    if (bursts_[control]++ == 0) last_news_ = steps_;
+  }
+
   // The controls after the paths that do anything. As a guide, those for any one own record will do.
   const Items& targets_of(Walk& walk, const Input& input) {
     const auto [entry, is_new] = targets_.try_emplace({walk.control, input});
@@ -246,15 +253,17 @@ class Lockstep {
   // may act, this takes the one that leads where walks have spent the fewest bursts, which keeps them from dead ends.
   Item promising_message(Walk& walk) {
     const Who name = walk.records.name_of(walk.self);
-    std::pair best{std::numeric_limits<std::size_t>::max(), pick(heard_)};
+    Item message = pick(heard_);
+    std::optional<Item> aim;
     for (int draw = 0; draw < kDrawsOfBurst; ++draw) {
       const Who origin = words_.names.empty() || rng_.chance(0.5) ? kAnonymous : pick(words_.names);
       if (origin == name && name != kAnonymous) continue;
       const Input input{Input::Kind::kMessage, pick(heard_), origin};
       for (const Item target : targets_of(walk, input))
-        if (bursts_[target] < best.first) best = {bursts_[target], input.item};
+        if (!aim || bursts_[target] < bursts_[*aim]) std::tie(aim, message) = std::pair(target, input.item);
     }
-    return best.second;
+    if (aim) count_burst(*aim);  // or a control that no counts lead to would draw all bursts
+    return message;
   }
 
   // A step that is compared and then taken back.
@@ -278,7 +287,7 @@ class Lockstep {
     while (!walk.own_inputs.empty() && rng_.chance(walk.haste))
       if (!take_own_input(walk)) return false;
     if (heard_.empty()) return true;
-    ++bursts_[walk.control];
+    count_burst(walk.control);
     const Item message = rng_.chance(0.75) ? promising_message(walk) : pick(heard_);
     std::vector<std::uint32_t> senders = shuffled(walk.config.n);
     std::erase(senders, walk.self);
@@ -365,9 +374,10 @@ class Lockstep {
   std::map<std::tuple<Who, Item, Record, Input>, std::vector<Path>, std::less<>> paths_;
   std::vector<Item> heard_;                               // the messages that may come from others
   std::map<Who, std::set<std::vector<Item>>> histories_;  // the outputs of the walks of processes with this name
-  std::map<Item, std::size_t> bursts_;                    // by the control in which they began
+  std::map<Item, std::size_t> bursts_;                    // by the control in which they began, or at which they aimed
   std::map<std::pair<Item, Input>, Items> targets_;
   std::size_t steps_ = 0;
+  std::size_t last_news_ = 0;  // the step
   std::size_t new_paths_ = 0;
 };
 

@@ -164,6 +164,8 @@ bool CodeOutline::is_bare(std::size_t at) const {
 
 // Nothing is known of what a function object or a parameter does.
 bool CodeOutline::calls_object(std::size_t at) const {
+  if (word(at + 1) == "[" && is_name(word(at)) && !is_among(word(at), " operator return "))
+    return word(partner(at + 1) + 1) == "(";
   if (word(at + 1) != "(" || !is_name(word(at)) || is_among(word(at - 1), " . -> :: ")) return false;
   const auto is_it = [&](const Function& function) { return word(function.name) == word(at); };
   return std::ranges::none_of(functions_, is_it) && declaration_of(at).is_found;

@@ -65,6 +65,7 @@ UNSEEN = [
     ("", "std::format(\"{}\", value) == \"77\"", "`std::format` is not followed"),
     ("", "static_cast<long double>(value) == 77", "`long double` are not seen"),
     ("inline Count add(ProcessSet& set, ProcessId id) { set.insert(id); return set.size(); }", "ProcessSet set; add(set, from) == set.size()", "`add` may change"),
+    ("struct Add { ProcessSet set; Count operator()(ProcessId id) { set.insert(id); return set.size(); } };", "std::array<Add, 2> adds; adds[0].set.size() < adds[0](from)", "`adds` may change"),
     ("inline std::uint32_t cached = 0;", "cached > 1", "`cached` is a global"),
 ]
 
