@@ -8,11 +8,11 @@
 #include <cstring>
 #include <string>
 #include <string_view>
-#include <thread>
 
 #include "gpu/backend.hpp"
 #include "gpu/cuda/timing.hpp"
 #include "gpu/workload.hpp"
+#include "support/resources.hpp"
 
 namespace parley::gpu {
 namespace {
@@ -93,7 +93,7 @@ bool measure(Backend& cpu, Backend& device, const Row& row, bool rehearsed) {
 }
 
 int run(std::uint64_t seed, bool rehearsed) {
-  const std::unique_ptr<Backend> cpu = make_cpu_backend(std::thread::hardware_concurrency());
+  const std::unique_ptr<Backend> cpu = make_cpu_backend(support::usable_cores());
   const std::unique_ptr<Backend> device = rehearsed ? make_inline_backend() : make_cuda_backend();
   if (!device) {
     std::printf("no accelerator: %s\n", cuda_absence().c_str());

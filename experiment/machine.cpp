@@ -10,6 +10,7 @@
 
 #include "experiment/result.hpp"
 #include "support/contained_step.hpp"
+#include "support/resources.hpp"
 
 namespace parley::cli {
 
@@ -46,10 +47,8 @@ std::uint64_t memory_bytes() {
   const long page_size = sysconf(_SC_PAGESIZE);
   std::uint64_t bytes =
       pages > 0 && page_size > 0 ? static_cast<std::uint64_t>(pages) * static_cast<std::uint64_t>(page_size) : 0;
-  for (const char* limit : {"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"}) {
-    std::uint64_t allowed = 0;  // "max" reads as none
-    if (std::ifstream(limit) >> allowed && allowed > 0) bytes = bytes == 0 ? allowed : std::min(bytes, allowed);
-  }
+  if (const auto allowed = support::cgroup_limits().memory_bytes)
+    bytes = bytes == 0 ? *allowed : std::min(bytes, *allowed);
   if (rlimit limit{}; getrlimit(RLIMIT_AS, &limit) == 0) bytes = std::min<std::uint64_t>(bytes, limit.rlim_cur);
   return bytes;
 }

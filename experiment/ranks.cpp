@@ -5,6 +5,7 @@
 
 #include "support/error.hpp"
 #include "support/leak_check.hpp"
+#include "support/resources.hpp"
 
 #ifdef PARLEY_MPI
 #include <cstddef>
@@ -41,6 +42,9 @@ class MpiRanks final : public Ranks {
     MPI_Comm machine = MPI_COMM_NULL;
     MPI_Comm_split_type(MPI_COMM_WORLD, MPI_COMM_TYPE_SHARED, rank_, MPI_INFO_NULL, &machine);
     MPI_Comm_size(machine, &here_);
+    cpu_set_t all = support::allowed_cores();
+    MPI_Allreduce(MPI_IN_PLACE, &all, sizeof all, MPI_BYTE, MPI_BOR, machine);
+    cores_ = std::clamp(support::usable_cores(all) / static_cast<unsigned>(here_), 1U, support::usable_cores());
     MPI_Comm_free(&machine);
   }
   ~MpiRanks() override { MPI_Finalize(); }
@@ -48,6 +52,7 @@ class MpiRanks final : public Ranks {
   unsigned rank() const override { return static_cast<unsigned>(rank_); }
   unsigned size() const override { return static_cast<unsigned>(size_); }
   unsigned here() const override { return static_cast<unsigned>(here_); }
+  unsigned cores() const override { return cores_; }
 
   std::vector<std::string> exchange(const std::vector<std::string>& outgoing) override {
     std::vector<unsigned long long> sizes(size());
@@ -76,6 +81,7 @@ class MpiRanks final : public Ranks {
   int rank_ = 0;
   int size_ = 1;
   int here_ = 1;
+  unsigned cores_ = 1;
 };
 
 std::unique_ptr<Ranks> join() {

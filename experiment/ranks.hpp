@@ -13,12 +13,14 @@
 
 namespace parley::cli {
 
-// All calls but rank(), size() and here() are collective: every rank makes the same ones in the same order, from one
-// thread.
+// All calls but rank(), size(), here() and cores() are collective: every rank makes the same ones in the same order,
+// from one thread.
 class Ranks : public explore::Peers {
  public:
   // How many of them run on this machine.
   virtual unsigned here() const = 0;
+  // This one's share of the cores that those may use together. A launcher may have bound each to its own.
+  virtual unsigned cores() const = 0;
 
   // What each rank gave, by rank.
   std::vector<std::string> gather(const std::string& own) { return exchange(std::vector<std::string>(size(), own)); }

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 #include <fstream>
 #include <set>
-#include <thread>
 #include <unistd.h>
 
 #include "experiment/modules/hosted.hpp"
@@ -14,6 +13,7 @@
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/tool.hpp"
 #include "support/error.hpp"
+#include "support/resources.hpp"
 #include "targets/compiled/compile.hpp"
 #include "targets/compiled/source_folder.hpp"
 #include "targets/kinds.hpp"
@@ -45,9 +45,7 @@ std::filesystem::path built_by_cmake(const std::filesystem::path& folder, const 
   const std::string failure = "cannot build " + folder.string();
   if (was_configured_elsewhere(build)) remove_all(build);
   tool_output({"cmake", "-S", folder, "-B", build}, failure);
-  tool_output(
-      {"cmake", "--build", build, "--parallel", std::to_string(std::max(1U, std::thread::hardware_concurrency()))},
-      failure);
+  tool_output({"cmake", "--build", build, "--parallel", std::to_string(support::usable_cores())}, failure);
   std::set<std::string> programs;
   std::ifstream listed(build / "adapters.txt");
   for (std::string name; listed >> name;) programs.insert(name);

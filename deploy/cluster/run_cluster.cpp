@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <thread>
 
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/cluster/timed_faults.hpp"
 #include "experiment/node/process_groups.hpp"
+#include "support/resources.hpp"
 
 namespace parley::cli {
 
@@ -41,7 +41,7 @@ bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry) {
 // Each process has threads, a log and sockets to all others; the traces of all nodes are replayed in memory.
 std::string why_too_large(const Experiment& experiment, const ProtocolEntry& entry) {
   constexpr std::uint32_t kMaxGroupedNodes = 1024;
-  const std::uint32_t most = 100 * std::max(1U, std::thread::hardware_concurrency());
+  const std::uint32_t most = 100 * support::usable_cores();
   const std::size_t groups = process_groups(experiment).size();
   if (groups > 0 && experiment.n > kMaxGroupedNodes)
     return fmt::format("expected at most {} peers on one machine, found {}; simulate supports a million",

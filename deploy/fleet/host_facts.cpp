@@ -15,6 +15,7 @@
 #include "experiment/modules/installation.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
+#include "support/resources.hpp"
 #include "support/text_file.hpp"
 
 namespace parley::cli::hosts {
@@ -29,9 +30,7 @@ nlohmann::json describe_host(const std::vector<std::string>& files) {
   std::string word;
   std::ifstream("/proc/sys/kernel/random/boot_id") >> word;
   facts["machine"] = word;
-  cpu_set_t cores{};
-  sched_getaffinity(0, sizeof cores, &cores);
-  facts["cores"] = std::max(1, CPU_COUNT(&cores));
+  facts["cores"] = support::usable_cores();
   return facts;
 }
 

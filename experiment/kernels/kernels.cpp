@@ -14,6 +14,7 @@
 #include "gpu/commitment/commitment.hpp"
 #include "gpu/dispatcher.hpp"
 #include "gpu/workload.hpp"
+#include "support/resources.hpp"
 
 namespace parley::cli {
 
@@ -122,7 +123,7 @@ class Measurement {
     const auto rate_on = [&](gpu::Backend& backend, unsigned cores) {
       return rate_of([&] { return compute(backend, workload.batch()); }, items, cores, stop_);
     };
-    const unsigned cores = std::min(cpu_->capabilities().lanes, std::max(1U, std::thread::hardware_concurrency()));
+    const unsigned cores = std::min(cpu_->capabilities().lanes, support::usable_cores());
     return add(kernel.name, "cpu", kernel.unit, rate_on(*cpu_, cores)) &&
            (!cuda_ || add(kernel.name, "cuda", kernel.unit, rate_on(*cuda_, 0)));
   }

@@ -7,13 +7,13 @@
 #include <fcntl.h>
 #include <sys/wait.h>
 #include <system_error>
-#include <thread>
 #include <unistd.h>
 
 #include "experiment/interrupt.hpp"
 #include "support/child_channel.hpp"
 #include "support/error.hpp"
 #include "support/parallel.hpp"
+#include "support/resources.hpp"
 #include "support/spawn.hpp"
 
 namespace parley::cli {
@@ -73,8 +73,7 @@ void run_tools(const std::vector<std::vector<std::string>>& commands, const std:
                FunctionRef<std::string(const std::string&)> shorten) {
   const DeadlinePause pause;
   try {
-    parallel_for(commands.size(), std::thread::hardware_concurrency(),
-                 [&](std::uint64_t index) { run_tool(commands[index]); });
+    parallel_for(commands.size(), support::usable_cores(), [&](std::uint64_t index) { run_tool(commands[index]); });
   } catch (const ToolFailure& failed) {
     report_tool_failure({shorten(failed.output)}, failure);
   }
