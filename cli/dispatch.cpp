@@ -1,7 +1,5 @@
 #include "cli/dispatch.hpp"
 
-#include <thread>
-
 #include "cli/console/console.hpp"
 #include "cli/output.hpp"
 #include "cli/source_tools.hpp"
@@ -11,6 +9,8 @@
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/ranks.hpp"
+#include "support/privacy.hpp"
+#include "support/resources.hpp"
 
 namespace parley::cli {
 namespace {
@@ -31,6 +31,8 @@ constexpr std::pair<std::string_view, Run> kVerbsWithoutTarget[] = {
 }  // namespace
 
 int dispatch(Command& command) {
+  for (const std::filesystem::path& file : command.files) support::inherit_privacy(file);
+  for (const std::filesystem::path& file : {command.from, command.store.judge}) support::inherit_privacy(file);
   on_all_ranks([&] { return check_outputs(command), true; });
   const std::atomic<bool>& stop = stop_flag();
   const Deadline deadline(command.timeout_seconds);
@@ -41,8 +43,7 @@ int dispatch(Command& command) {
   }
   if (command.quiet) silence_build_notes();
   if (!command.source.empty()) on_all_ranks([&] { return load_source(command, command.own<SourceCommand>()), true; });
-  if (command.threads == 0)
-    command.threads = std::max(1U, std::thread::hardware_concurrency() / (ranks() == nullptr ? 1 : ranks()->here()));
+  if (command.threads == 0) command.threads = ranks() == nullptr ? support::usable_cores() : ranks()->cores();
   for (const auto& [name, run] : kVerbsWithoutTarget)
     if (name == command.verb) return run(command, stop);
   return run_on_console(command, stop);

@@ -9,6 +9,7 @@
 
 #include "experiment/result.hpp"
 #include "support/error.hpp"
+#include "support/privacy.hpp"
 
 namespace parley::cli {
 namespace {
@@ -107,6 +108,7 @@ std::vector<std::filesystem::path> findings_below(const std::filesystem::path& f
     if (name.ends_with(ending) && !name.starts_with('.')) files.push_back(entry->path());
   }
   std::ranges::sort(files);
+  std::ranges::for_each(files, support::inherit_privacy);
   return files;
 }
 

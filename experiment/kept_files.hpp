@@ -29,7 +29,8 @@ bool is_sample_trace(const std::filesystem::path& file);
 // Moves aside what storing the result in `folder` would destroy. Throws EnvironmentError.
 void make_way_for(const VerbResult& result, const std::filesystem::path& folder);
 
-// The files below a folder whose names end so, in order, without hidden ones and those that have moved aside.
+// The files below a folder whose names end so, in order, without hidden ones and those that have moved aside. The
+// program inherits their privacy (support/privacy.hpp).
 std::vector<std::filesystem::path> findings_below(const std::filesystem::path& folder, std::string_view ending);
 
 // For NAME.trace.jsonl: that file, and the names of its page, scenario and history.

@@ -9,6 +9,7 @@
 #include "experiment/kept_files.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/privacy.hpp"
 #include "support/streams.hpp"
 
 namespace parley::cli {
@@ -160,7 +161,7 @@ std::vector<std::filesystem::path> store(const VerbResult& result, const std::fi
 void write_text(const std::filesystem::path& path, const std::string& text) {
   if (path == "-") return say_text(text);
   if (path.has_parent_path()) make_folder(path.parent_path());
-  std::ofstream out(path, std::ios::binary | std::ios::trunc);
+  std::ofstream out = support::open_output(path);
   out << text;
   out.flush();
   if (!out) {

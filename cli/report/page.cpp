@@ -20,6 +20,7 @@
 #include "explain/views/page_frame.hpp"
 #include "support/error.hpp"
 #include "support/lenient_json.hpp"
+#include "support/privacy.hpp"
 #include "targets/studies/run_study.hpp"
 
 namespace parley::cli {
@@ -132,6 +133,7 @@ Page read_page(const std::filesystem::path& folder) {
   for (const auto& entry : std::filesystem::directory_iterator(folder))
     if (entry.is_regular_file() || entry.is_directory()) files.push_back(entry.path());  // reading a pipe would wait
   std::sort(files.begin(), files.end());
+  std::ranges::for_each(files, support::inherit_privacy);
   if (std::filesystem::is_directory(folder / kResultsFolder))
     for (const std::filesystem::path& file : findings_below(folder / kResultsFolder, ".json"))
       if (is_regular_file(file)) files.push_back(file);

@@ -8,6 +8,7 @@
 #include "checker/history/history_file.hpp"
 #include "checker/history/violation.hpp"
 #include "support/error.hpp"
+#include "support/privacy.hpp"
 
 namespace parley::cli {
 namespace {
@@ -50,7 +51,7 @@ void require_writable(const std::filesystem::path& path) {
 }
 
 void write_history(const StoreHistory& history, const std::filesystem::path& path) {
-  std::ofstream out(path, std::ios::binary | std::ios::trunc);
+  std::ofstream out = support::open_output(path);
   for (const store::Exchange& exchange : history) out << history::to_json_line(to_operation(exchange));
   out.flush();
   if (!out) fail_to_write(path);

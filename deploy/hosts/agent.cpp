@@ -18,6 +18,7 @@
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "support/error.hpp"
+#include "support/privacy.hpp"
 
 namespace parley::cli {
 namespace hosts {
@@ -124,6 +125,7 @@ class Agent {
 
   Json carry_out(const request::Prepare& order) {
     clear();
+    support::keep_outputs_private();
     std::filesystem::remove_all(folder_);  // of an agent that was killed
     std::filesystem::create_directories(folder_ / "keys");
     has_folder_ = true;

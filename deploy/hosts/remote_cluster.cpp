@@ -11,6 +11,7 @@
 #include "experiment/node/cue.hpp"
 #include "experiment/node/process_groups.hpp"
 #include "experiment/node/tick_zero.hpp"
+#include "support/privacy.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -44,6 +45,7 @@ RemoteCluster::RemoteCluster(Fleet& fleet, const Job& job)
       is_armed_(job.experiment().deploy.kills.size(), true) {
   for (std::uint32_t index = 0; index < generators(); ++index)
     std::fill(host_of_.begin() + first_client_of(index), host_of_.end(), generator_host(index));
+  support::keep_outputs_private();  // all that follows comes from the nodes' traces
   const tcp::Cluster cluster =
       make_cluster_folder(job.experiment(), files().processes, reserve_addresses(), job.folder, job.seed, generators());
   std::vector<nlohmann::json> requests;

@@ -8,6 +8,7 @@
 #include "deploy/hosts/run_checks.hpp"
 #include "deploy/store/load.hpp"
 #include "support/error.hpp"
+#include "support/privacy.hpp"
 
 namespace parley::cli {
 namespace hosts {
@@ -79,7 +80,7 @@ VerbResult measure_once(const VerbCall& call, const HostsCommand& given) {
 void deliver_history(const Command& command) {
   const std::filesystem::path fetched = hosts::folder_of_single_run(command) / hosts::kLoadHistory;
   std::ifstream in(fetched, std::ios::binary);
-  std::ofstream out(command.store.history, std::ios::binary | std::ios::trunc);
+  std::ofstream out = support::open_output(command.store.history);
   if (in.peek() != std::ifstream::traits_type::eof()) out << in.rdbuf();
   const std::string why = in.is_open() ? "check that its disk has room" : "the load generator left no history";
   if (!in.is_open() || !out.flush())

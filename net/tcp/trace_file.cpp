@@ -4,6 +4,7 @@
 #include <charconv>
 #include <fcntl.h>
 #include <filesystem>
+#include <fstream>
 #include <limits>
 #include <map>
 #include <set>
@@ -267,6 +268,15 @@ std::uint64_t TraceFile::append(const world::TraceStep& step, bool persists, boo
 
 void TraceFile::append_release(ProcessId process, std::uint64_t tick, std::uint64_t steps) {
   if (!ended_) append_line({{"kind", world::kRelease}, {"process", process.value}, {"tick", tick}, {"steps", steps}});
+}
+
+bool shows_durable_step(const std::string& path) {
+  std::ifstream in(path);
+  for (std::string line; std::getline(in, line);) {
+    const nlohmann::json step = nlohmann::json::parse(line, nullptr, false);
+    if (step.is_object() && step.value("kind", nlohmann::json()) == std::string(world::kRelease)) return true;
+  }
+  return false;
 }
 
 void TraceFile::append_failure(const world::FailedStep& failed) {

@@ -99,4 +99,7 @@ struct MergedTrace {
 };
 MergedTrace merge_traces(const std::vector<world::Trace>& traces, Unsent unsent = Unsent::kKeep);
 
+// Whether that trace says of some step that it was durable. Not if there is no such file.
+bool shows_durable_step(const std::string& path);
+
 }  // namespace parley::tcp

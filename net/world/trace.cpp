@@ -11,6 +11,7 @@
 #include "support/document_file.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/privacy.hpp"
 
 namespace parley::world {
 
@@ -335,7 +336,7 @@ void print_trace(const Trace& trace, std::ostream& out) {
 }
 
 void write_trace(const Trace& trace, const std::filesystem::path& path) {
-  std::ofstream out(path, std::ios::binary | std::ios::trunc);
+  std::ofstream out = support::open_output(path);
   print_trace(trace, out);
   out.flush();
   if (out) return;

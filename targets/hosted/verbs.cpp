@@ -82,6 +82,10 @@ void guard_entry(cli::ProtocolEntry& entry) {
   entry.attack = &run_confirmed<&cli::ProtocolEntry::attack, Rechecks::kSample>;
   entry.simulate = &run_confirmed<&cli::ProtocolEntry::simulate, Rechecks::kSample>;
   entry.node = [](const cli::Experiment& experiment, const cli::NodeOptions& options) {
+    if (hosted_schema().keeps_nodes && !options.reports_start)
+      throw InputError("command line", "--source",
+                       "expected a protocol in C++ or Python: a kit's node draws random numbers that others can "
+                       "predict, so it is only for tests, as under `parley up`");
     set_rechecks(Rechecks::kNone);  // a real run is checked by its replay
     return plain_entry.node(experiment, options);
   };
