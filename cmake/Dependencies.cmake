@@ -4,7 +4,6 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/build/unpacked/usr)  # packages that tools/setup
 endif()
 find_package(Threads REQUIRED)
 find_package(Boost 1.81 REQUIRED)
-find_package(Protobuf REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(fmt REQUIRED)
@@ -42,6 +41,10 @@ target_link_libraries(parley_tla_grammar INTERFACE PkgConfig::tree_sitter ${gram
 
 if(PARLEY_TESTS OR PARLEY_FUZZ)
   find_package(GTest REQUIRED)
+  find_package(Protobuf CONFIG QUIET)  # unlike CMake's module, it knows of Abseil
+  if(NOT Protobuf_FOUND)
+    find_package(Protobuf REQUIRED)
+  endif()
   find_library(PARLEY_RAPIDCHECK_LIBRARY rapidcheck REQUIRED)
   add_library(rapidcheck INTERFACE)
   target_link_libraries(rapidcheck INTERFACE ${PARLEY_RAPIDCHECK_LIBRARY})

@@ -33,16 +33,6 @@ if(PROJECT_IS_TOP_LEVEL)
   set(PARLEY_PROGRAM_LIBRARY parley_starter)
 endif()
 
-# Generated code is compiled without the project's warnings.
-set(wire ${PROJECT_BINARY_DIR}/wire)
-file(MAKE_DIRECTORY ${wire})
-add_library(parley_wire_proto STATIC)
-protobuf_generate(TARGET parley_wire_proto LANGUAGE cpp PROTOS ${PROJECT_SOURCE_DIR}/net/wire/envelope.proto
-                  APPEND_PATH PROTOC_OUT_DIR ${wire})
-target_compile_options(parley_wire_proto PRIVATE -fPIC -fvisibility=hidden)
-target_include_directories(parley_wire_proto SYSTEM PUBLIC ${wire})
-target_link_libraries(parley_wire_proto PUBLIC protobuf::libprotobuf-lite)
-
 file(GLOB_RECURSE unclaimed CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} support/*.cpp gpu/*.cpp
      protocols/core/*.cpp protocols/crypto/*.cpp models/*.cpp faults/*.cpp net/*.cpp checker/*.cpp experiment/*.cpp
      explain/*.cpp deploy/*.cpp targets/*.cpp cli/*.cpp compat/*.cpp tracer/*.cpp)
@@ -114,10 +104,10 @@ parley_part(forwarders cold cli/deferred.cpp "/.*entry_points")
 parley_part(system_calls warm experiment/modules/system_calls)  # alone, since it replaces functions of the C library
 parley_part(explorer hot protocols/core/ checker/explore/)
 parley_part(gpu hot gpu/ protocols/crypto/)
-parley_take(runtime_sources unclaimed "net/(runtime|tcp|wire)/" experiment/node/embedded)
+parley_take(runtime_sources unclaimed "net/(runtime|tcp|wire)/" "experiment/node/(embedded|first_start|start_up)")
 list(APPEND unclaimed ${runtime_sources})
 parley_part(network warm "net/(http|runtime|store|tcp|wire)/" experiment/binding/generic
-            "experiment/node/(embedded|node_)")
+            "experiment/node/(embedded|first_start|node_|start_up)")
 parley_part(automata warm models/automata/ checker/smt/)
 parley_part(log cold experiment/event_log)  # alone, since spdlog may bring another release of fmt
 # Each unit costs about ten seconds for its headers alone, so the cold code is in three, of about the same size.
@@ -131,7 +121,6 @@ parley_part(cli cold cli/ targets/ experiment/ explain/ models/ "checker/(concre
 parley_part(search warm support/ faults/ net/ checker/ compat/)
 
 add_subdirectory(gpu)
-target_link_libraries(parley_part_network PRIVATE parley_wire_proto)
 target_link_libraries(parley_part_log PRIVATE spdlog::spdlog)
 target_link_libraries(parley_part_specs PRIVATE parley_cadical parley_tla_grammar)
 target_link_libraries(parley_part_cli PRIVATE CLI11::CLI11)
@@ -159,7 +148,8 @@ target_link_libraries(parley_starter PRIVATE parley_options)
 # parts is compiled once more, since they also hold engines.
 file(GLOB_RECURSE base_sources CONFIGURE_DEPENDS protocols/core/*.cpp)
 parley_together(compiled runtime ${base_sources} ${runtime_sources} support/contain.cpp
-                support/document_file.cpp support/json_text.cpp support/place.cpp faults/contained_types.cpp
+                support/document_file.cpp support/json_text.cpp support/place.cpp support/privacy.cpp
+                support/resources.cpp faults/contained_types.cpp net/cluster/shell_words.cpp
                 net/world/crash.cpp net/world/trace.cpp experiment/readers/parameters.cpp)
 add_library(parley_runtime SHARED ${compiled})
 add_library(Parley::runtime ALIAS parley_runtime)
@@ -169,4 +159,4 @@ parley_compile_as(parley_runtime warm NO_PRECOMPILED)
 target_compile_features(parley_runtime PUBLIC cxx_std_20)
 target_include_directories(parley_runtime INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 target_link_libraries(parley_runtime PUBLIC Boost::headers Threads::Threads
-                      PRIVATE $<BUILD_INTERFACE:parley_wire_proto> $<BUILD_INTERFACE:parley_part_gpu>)
+                      PRIVATE $<BUILD_INTERFACE:parley_part_gpu>)

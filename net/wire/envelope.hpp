@@ -1,11 +1,16 @@
-// The Protobuf envelope around one protocol message.
+// The envelope around one protocol message, in Protobuf's wire format:
+//
+//   uint32 version = 1;  fixed32 protocol = 2;  uint64 step = 3;  uint32 kind = 4;  bytes payload = 5;
+//
+// It is written without the library, since a program that embeds a node may bring another release of that. The format
+// is not canonical, so nothing here is ever hashed or signed. A new field keeps the version, as readers skip what they
+// do not know; a change that an old reader would misread raises it.
 //
 // Thread safety: a codec is used by one thread at a time; different codecs are independent.
 #pragma once
 
 #include <array>
 #include <cstdint>
-#include <memory>
 #include <string_view>
 
 #include "net/wire/bytes.hpp"
@@ -26,7 +31,7 @@ inline constexpr std::uint32_t kKindCount = 3;
 
 struct Envelope {
   std::uint32_t protocol = 0;  // protocol_id() of the name
-  std::uint64_t step = 0;
+  std::uint64_t step = 0;      // of the sender; pairs sends with receipts in merged traces
   Kind kind = Kind::kMessage;
   ByteView payload;
 };
@@ -66,29 +71,23 @@ class EnvelopeCodec {
  public:
   // `protocol` is the only protocol id that decode() accepts.
   EnvelopeCodec(std::uint32_t protocol, EnvelopeLimits limits);
-  ~EnvelopeCodec();
-  EnvelopeCodec(EnvelopeCodec&&) noexcept;
-  EnvelopeCodec& operator=(EnvelopeCodec&&) noexcept;
 
   // Appends the encoding to `out`. False, with `out` unchanged, when the payload is longer than the limit: the caller
   // is this process, so the limit is a mistake of its own to report.
   [[nodiscard]] bool encode_envelope(std::uint64_t step, Kind kind, ByteView payload, Bytes& out);
 
-  // Untrusted input. On kNone, `out` is filled and its payload points into this codec until the next decode. Any other
+  // Untrusted input. On kNone, `out` is filled and its payload points into `frame`. Any other
   // reason is counted and leaves `out` alone. Never throws; memory is bounded by the limits.
   [[nodiscard]] Reject decode_envelope(ByteView frame, Envelope& out);
 
   const EnvelopeCounters& counters() const { return counters_; }
 
  private:
-  struct Scratch;  // hides the generated code from those who include this
-
-  Reject parse(ByteView frame);
+  Reject parse(ByteView frame, Envelope& out) const;
 
   std::uint32_t protocol_;
   EnvelopeLimits limits_;
   EnvelopeCounters counters_;
-  std::unique_ptr<Scratch> scratch_;
 };
 
 }  // namespace parley::wire

@@ -39,6 +39,7 @@ RC_GTEST_PROP(EnvelopeEvolution, TheLaterReleaseReadsTheOlderOne, (std::uint64_t
   RC_ASSERT(got.step() == step);
   RC_ASSERT(got.payload() == payload);
   RC_ASSERT(got.priority() == 0U);
+  RC_ASSERT(std::ranges::equal(as_bytes(got.SerializeAsString()), frame));
 }
 
 }  // namespace
