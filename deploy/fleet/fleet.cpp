@@ -117,13 +117,19 @@ void Fleet::check_code(const Bundle& bundle, const HostsCommand& given) {
 }
 
 // Launchers that start together can hinder each other. An sshd with too many logins under way closes the next before
-// it has greeted. Two of Open MPI 4's processes may both find that their shared folder is missing, and one then fails.
-bool Fleet::retries_login(Member& member) {
+// it has greeted. Releases of ssh word that differently, so any failure of ssh itself counts unless its cause is known
+// to last. Two of Open MPI 4's processes may both find that their shared folder is missing, and one then fails.
+bool Fleet::retries_login(Member& member, int status) {
   constexpr int kMostRetries = 4;
+  constexpr int kSshFailed = 255;
+  constexpr std::array kLastingCauses{"Permission denied", "authentication failures", "Host key verification",
+                                      "Could not resolve", "connect to host",         "Bad "};
   const std::string errors = read_bytes(member.errors);
   const auto was_said = [&](std::string_view words) { return errors.find(words) != std::string::npos; };
-  const bool was_hindered =
-      was_said("exchange_identification") || was_said("orte_session_dir") || was_said("A call to mkdir was unable");
+  const bool was_hindered = given_.launcher == "ssh"
+                                ? status == kSshFailed && std::ranges::none_of(kLastingCauses, was_said)
+                                : was_said("exchange_identification") || was_said("Connection closed by") ||
+                                      was_said("orte_session_dir") || was_said("A call to mkdir was unable");
   if (member.is_logged_in || !was_hindered || ++member.refused_logins > kMostRetries) return false;
   kill(member.launcher, SIGKILL);
   waitpid(std::exchange(member.launcher, -1), nullptr, 0);
@@ -225,13 +231,13 @@ void Fleet::check_alive(std::size_t host) {
                            awaits_login ? "; --login-timeout waits longer" : ""));
   if (!member.channel->is_closed()) return;
   // The launcher may close its output before it has said why.
+  siginfo_t ended{};
   for (const Clock::time_point limit = Clock::now() + std::chrono::seconds(2); Clock::now() < limit;) {
-    siginfo_t ended{};
     waitid(P_PID, static_cast<id_t>(member.launcher), &ended, WEXITED | WNOHANG | WNOWAIT);
     if (ended.si_pid != 0) break;
     poll(nullptr, 0, 5);
   }
-  if (retries_login(member)) return;
+  if (retries_login(member, ended.si_status)) return;
   const std::string complaint = complaint_in(member.errors, given_.launcher == "mpirun");
   fail(host, fmt::format("{}{}{}", member.is_ready ? "the connection was lost" : "cannot start Parley there",
                          complaint.empty() ? "" : ": ", complaint));

@@ -72,7 +72,7 @@ class Fleet {
   void receive(std::size_t host, const nlohmann::json& message);
   void check_alive(std::size_t host);
   void check_code(const Bundle& bundle, const HostsCommand& given);
-  bool retries_login(Member& member);
+  bool retries_login(Member& member, int status);
   std::vector<std::string> addresses_to_try(std::size_t host) const;
   std::map<std::size_t, std::string> try_addresses(const std::map<std::size_t, std::string>& addresses);
 

@@ -4,12 +4,11 @@
 #include <list>
 #include <net/if.h>
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/read.hpp>
 
 #include "deploy/fleet/channel.hpp"
 #include "deploy/fleet/host_facts.hpp"
-#include "net/tcp/listen.hpp"
+#include "net/tcp/connector.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {
@@ -17,16 +16,17 @@ namespace {
 
 using ProbeSocket = boost::asio::ip::tcp::socket;
 constexpr int kProbeRoundTrips = 5;
+constexpr std::chrono::milliseconds kProbeTimePerAddress{3500};  // a lost SYN is repeated after 1 and 3 seconds
 
 bool is_own_address(const std::string& host) {
   boost::asio::io_context io;
-  boost::asio::ip::tcp::acceptor trial(io);
+  tcp::Acceptor trial(io);
   try {
-    tcp::open_listener(trial, {host, 0});
+    trial.open({host, 0});
   } catch (const EnvironmentError&) {
     return false;
   }
-  const boost::asio::ip::address bound = trial.local_endpoint().address();
+  const boost::asio::ip::address bound = trial.endpoint().address();
   return !bound.is_loopback() || host == "localhost" || host == bound.to_string();
 }
 
@@ -44,14 +44,13 @@ void answer_probes(const std::shared_ptr<ProbeSocket>& socket, std::uint64_t tok
 class Prober {
  public:
   Prober(boost::asio::io_context& io, const nlohmann::json& target)
-      : resolver_(io), socket_(io), token_(target.at("token")) {
-    const auto connect = [this](const boost::system::error_code& unresolved, const auto& found) {
-      if (fails(unresolved)) return;
-      boost::asio::async_connect(socket_, found, [this](const boost::system::error_code& error, const auto&) {
-        if (!fails(error)) ask(kProbeRoundTrips);
-      });
-    };
-    resolver_.async_resolve(target.at("address").get<std::string>(), target.at("port").dump(), connect);
+      : connector_(io, {target.at("address"), target.at("port")}, kProbeTimePerAddress),
+        socket_(io),
+        token_(target.at("token")) {
+    connector_.connect([this](const boost::system::error_code& error, ProbeSocket socket) {
+      socket_ = std::move(socket);
+      if (error != boost::asio::error::timed_out && !fails(error)) ask(kProbeRoundTrips);
+    });
   }
 
   const nlohmann::json& result() const { return result_; }
@@ -77,7 +76,7 @@ class Prober {
     boost::asio::async_read(socket_, boost::asio::buffer(&answer_, sizeof answer_), on_answer);
   }
 
-  boost::asio::ip::tcp::resolver resolver_;
+  tcp::Connector connector_;
   ProbeSocket socket_;
   std::uint64_t token_;
   std::uint64_t answer_ = 0;
@@ -100,23 +99,18 @@ std::string listening_address(const std::string& advertised) {
   return advertised;
 }
 
-ProbeListener::ProbeListener(const tcp::Address& address, std::uint64_t token) : token_(token) {
-  tcp::open_listener(acceptor_, address);
-  port_ = acceptor_.local_endpoint().port();
-  accept();
+ProbeListener::ProbeListener(const tcp::Address& address, std::uint64_t token) {
+  acceptor_.open(address);
+  port_ = acceptor_.endpoint().port();
+  acceptor_.start([token](ProbeSocket socket) {
+    answer_probes(std::make_shared<ProbeSocket>(std::move(socket)), token, kProbeRoundTrips);
+    return tcp::Duration::zero();
+  });
   thread_ = std::jthread([this] { io_.run(); });
 }
 
-void ProbeListener::accept() {
-  acceptor_.async_accept([this](const boost::system::error_code& error, ProbeSocket socket) {
-    if (error) return;
-    answer_probes(std::make_shared<ProbeSocket>(std::move(socket)), token_, kProbeRoundTrips);
-    accept();
-  });
-}
-
 nlohmann::json probe_hosts(const nlohmann::json& targets) {
-  constexpr std::chrono::seconds kPatience{4};  // a lost SYN is repeated after 1 and 3 seconds
+  constexpr auto kPatience = kProbeTimePerAddress + std::chrono::milliseconds(1500);  // time for a second address
   boost::asio::io_context io;
   std::list<Prober> probers;
   for (const nlohmann::json& target : targets) probers.emplace_back(io, target);

@@ -9,7 +9,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <nlohmann/json.hpp>
 
-#include "net/tcp/transport_types.hpp"
+#include "net/tcp/listen.hpp"
 
 namespace parley::cli::hosts {
 
@@ -27,12 +27,9 @@ class ProbeListener {
   std::uint16_t port() const { return port_; }
 
  private:
-  void accept();
-
-  std::uint64_t token_;
   std::uint16_t port_ = 0;
   boost::asio::io_context io_;
-  boost::asio::ip::tcp::acceptor acceptor_{io_};
+  tcp::Acceptor acceptor_{io_};
   std::jthread thread_;  // last: it uses the rest
 };
 

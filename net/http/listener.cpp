@@ -1,14 +1,10 @@
 #include "net/http/listener.hpp"
 
-#include <chrono>
 #include <utility>
-
-#include "net/tcp/listen.hpp"
 
 namespace parley::http {
 
 using Socket = boost::asio::ip::tcp::socket;
-using boost::system::error_code;
 
 Place::Place(std::shared_ptr<Table> table) : table_(std::move(table)) {
   ++table_->taken;
@@ -35,41 +31,24 @@ void Place::give_way() {
 }
 
 Listener::Listener(boost::asio::io_context& io, const tcp::Address& listen, std::size_t most, Serve serve)
-    : acceptor_(io), pause_(io), most_(most), serve_(std::move(serve)) {
-  tcp::open_listener(acceptor_, listen);
-  accept();
+    : acceptor_(io), most_(most), serve_(std::move(serve)) {
+  acceptor_.open(listen);
+  acceptor_.start([this](Socket socket) { return accept(std::move(socket)), tcp::Duration::zero(); });
 }
 
 std::uint16_t Listener::port() const {
-  error_code error;
-  const auto endpoint = acceptor_.local_endpoint(error);
-  return error ? std::uint16_t{0} : endpoint.port();
+  return acceptor_.endpoint().port();
 }
 
 void Listener::stop() {
-  error_code ignored;
-  acceptor_.close(ignored);
-  pause_.cancel();
+  acceptor_.close();
 }
 
-void Listener::accept() {
-  acceptor_.async_accept(guard_([this](error_code error, Socket socket) {
-    if (!acceptor_.is_open()) return;
-    if (error) return accept_later();  // out of descriptors, say
-    const bool full = places_->taken >= most_;
-    if (!full || !places_->waiting.empty()) {
-      if (full) places_->waiting.front()->give_way();
-      serve_(std::move(socket), std::make_unique<Place>(places_));
-    }
-    accept();
-  }));
-}
-
-void Listener::accept_later() {
-  pause_.expires_after(std::chrono::milliseconds(50));
-  pause_.async_wait(guard_([this](error_code error) {
-    if (!error && acceptor_.is_open()) accept();
-  }));
+void Listener::accept(Socket socket) {
+  const bool full = places_->taken >= most_;
+  if (full && places_->waiting.empty()) return;
+  if (full) places_->waiting.front()->give_way();
+  serve_(std::move(socket), std::make_unique<Place>(places_));
 }
 
 }  // namespace parley::http

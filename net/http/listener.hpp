@@ -12,10 +12,8 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/steady_timer.hpp>
 
-#include "net/tcp/guard.hpp"
-#include "net/tcp/transport_types.hpp"
+#include "net/tcp/listen.hpp"
 
 namespace parley::http {
 
@@ -55,15 +53,12 @@ class Listener {
   void stop();
 
  private:
-  void accept();
-  void accept_later();
+  void accept(boost::asio::ip::tcp::socket socket);
 
-  boost::asio::ip::tcp::acceptor acceptor_;
-  boost::asio::steady_timer pause_;
+  tcp::Acceptor acceptor_;
   std::size_t most_;
   Serve serve_;
   std::shared_ptr<Place::Table> places_ = std::make_shared<Place::Table>();  // connections may outlive this
-  tcp::LifeGuard guard_;
 };
 
 }  // namespace parley::http

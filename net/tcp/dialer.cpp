@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 
@@ -11,7 +10,6 @@
 namespace parley::tcp {
 
 using boost::system::error_code;
-using Resolver = boost::asio::ip::tcp::resolver;
 
 // One attempt. It outlives its dialer only inside pending callbacks, and then does nothing.
 class DialAttempt : public std::enable_shared_from_this<DialAttempt> {
@@ -29,23 +27,22 @@ class DialAttempt : public std::enable_shared_from_this<DialAttempt> {
  public:
   explicit DialAttempt(Dialer& dialer)
       : dialer_(&dialer),
-        resolver_(dialer.io_.executor()),
         socket_(dialer.io_.executor()),
         deadline_(dialer.io_.executor()),
         handshake_(dialer.keyring_, dialer.peer_) {}
 
   void start() {
-    allow(dialer_->handshake_deadline_, Refusal::kHandshakeTimeout);
-    resolver_.async_resolve(dialer_->address_.host, std::to_string(dialer_->address_.port), Resolver::numeric_service,
-                            step(Refusal::kUnreachable, [](DialAttempt& self, const Resolver::results_type& results) {
-                              self.connect(results);
-                            }));
+    dialer_->connector_.connect([self = shared_from_this()](error_code error, boost::asio::ip::tcp::socket socket) {
+      if (error) return self->fail(Refusal::kUnreachable);
+      self->socket_ = std::move(socket);
+      self->allow(self->dialer_->handshake_deadline_, Refusal::kHandshakeTimeout);
+      self->read_greeting();
+    });
   }
 
   void close() {
     dialer_ = nullptr;
     error_code ignored;
-    resolver_.cancel();
     deadline_.cancel();
     socket_.close(ignored);
   }
@@ -57,16 +54,6 @@ class DialAttempt : public std::enable_shared_from_this<DialAttempt> {
     deadline_.async_wait([self = shared_from_this(), reason](error_code error) {
       if (!error) self->fail(reason);
     });
-  }
-
-  // The system sends a lost SYN again after 1, 2, 4 ... seconds: who waited for that would come back late after a
-  // partition.
-  void connect(const Resolver::results_type& results) {
-    allow(dialer_->connect_deadline_, Refusal::kUnreachable);
-    boost::asio::async_connect(socket_, results, step(Refusal::kUnreachable, [](DialAttempt& self, const auto&) {
-                                 self.allow(self.dialer_->handshake_deadline_, Refusal::kHandshakeTimeout);
-                                 self.read_greeting();
-                               }));
   }
 
   void read_greeting() {
@@ -109,7 +96,6 @@ class DialAttempt : public std::enable_shared_from_this<DialAttempt> {
   }
 
   Dialer* dialer_;  // null once over
-  Resolver resolver_;
   boost::asio::ip::tcp::socket socket_;
   boost::asio::steady_timer deadline_;
   DiallingHandshake handshake_;
@@ -121,8 +107,7 @@ Dialer::Dialer(const EventLoop& io, const Keyring& keyring, PeerIndex peer, cons
     : io_(io),
       keyring_(keyring),
       peer_(peer),
-      address_(config.peers[peer]),
-      connect_deadline_(config.connect_deadline),
+      connector_(io, config.peers[peer], config.connect_deadline),
       handshake_deadline_(config.handshake_deadline),
       callbacks_(std::move(callbacks)),
       backoff_(config.backoff_first, config.backoff_most, random_seed()),
@@ -146,6 +131,7 @@ void Dialer::stop() {
   stopped_ = true;
   active_ = false;
   timer_.cancel();
+  connector_.cancel();
   if (attempt_) attempt_->close();
   attempt_.reset();
 }
@@ -160,6 +146,7 @@ void Dialer::ended(Refusal reason) {
   attempt_.reset();
   active_ = false;
   if (reason == Refusal::kNone) return;
+  if (reason != Refusal::kUnreachable) connector_.pass_over();
   callbacks_.failed(reason);
   start(true);
 }

@@ -12,6 +12,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include "net/tcp/connector.hpp"
 #include "net/tcp/event_loop.hpp"
 #include "net/tcp/guard.hpp"
 #include "net/tcp/handshake.hpp"
@@ -55,8 +56,7 @@ class Dialer {
   EventLoop io_;
   const Keyring& keyring_;
   PeerIndex peer_;
-  Address address_;
-  std::chrono::milliseconds connect_deadline_;
+  Connector connector_;
   std::chrono::milliseconds handshake_deadline_;
   Callbacks callbacks_;
   Backoff backoff_;

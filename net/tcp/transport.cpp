@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "net/tcp/listen.hpp"
 #include "net/tcp/random_seed.hpp"
 #include "support/check.hpp"
 
@@ -31,8 +30,7 @@ Transport::Transport(const EventLoop& io, Keyring keyring, TransportConfig confi
       config_(std::move(config)),
       handler_(handler),
       dialers_(keyring_.size()),
-      acceptor_(io.executor()),
-      accept_timer_(io.executor()),
+      acceptor_(io),
       tick_timer_(io.executor()),
       accepts_(config_.accepts_per_second, config_.accepts_per_second),
       half_open_(config_.max_half_open),
@@ -75,7 +73,7 @@ void Transport::make_dialer(PeerIndex peer) {
 
 void Transport::start() {
   listen();
-  if (acceptor_.is_open()) accept();
+  acceptor_.start([this](tcp::socket socket) { return accept(std::move(socket)); });
   for (PeerIndex peer = 0; peer < keyring_.size(); ++peer) {
     if (!dials(peer)) continue;
     make_dialer(peer);
@@ -85,32 +83,18 @@ void Transport::start() {
 }
 
 void Transport::listen() {
-  if (!config_.listen.host.empty() && !acceptor_.is_open()) open_listener(acceptor_, config_.listen);
+  if (!config_.listen.host.empty() && !acceptor_.is_open()) acceptor_.open(config_.listen);
 }
 
 std::uint16_t Transport::listen_port() const {
-  error_code error;
-  const tcp::endpoint endpoint = acceptor_.local_endpoint(error);
-  return error ? std::uint16_t{0} : endpoint.port();
+  return acceptor_.endpoint().port();
 }
 
-void Transport::accept() {
-  acceptor_.async_accept(guard_([this](error_code error, tcp::socket socket) {
-    if (!acceptor_.is_open()) return;
-    if (error) return accept_later(milliseconds(50));  // out of descriptors, say
-    ++accepted_;
-    greet(std::move(socket));
-    accepts_.charge(1, Clock::now());
-    const Duration debt = accepts_.debt();
-    debt > Duration::zero() ? accept_later(debt) : accept();
-  }));
-}
-
-void Transport::accept_later(Duration delay) {
-  accept_timer_.expires_after(delay);
-  accept_timer_.async_wait(guard_([this](error_code error) {
-    if (!error && acceptor_.is_open()) accept();
-  }));
+Duration Transport::accept(tcp::socket socket) {
+  ++accepted_;
+  greet(std::move(socket));
+  accepts_.charge(1, Clock::now());
+  return accepts_.debt();
 }
 
 void Transport::greet(tcp::socket socket) {
@@ -188,9 +172,7 @@ void Transport::stop(milliseconds limit, std::function<void()> done) {
   check(stop_ticks_ < 0, "a transport is stopped once");
   stop_ticks_ = ticks(limit, tick_);
   stopped_ = std::move(done);
-  error_code ignored;
-  acceptor_.close(ignored);
-  accept_timer_.cancel();
+  acceptor_.close();
   half_open_.clear();
   for (const auto& dialer : dialers_) {
     if (dialer) dialer->stop();
@@ -209,9 +191,7 @@ void Transport::finish_if_settled() {
 }
 
 void Transport::close_all() {
-  error_code ignored;
-  acceptor_.close(ignored);
-  accept_timer_.cancel();
+  acceptor_.close();
   tick_timer_.cancel();
   half_open_.clear();
   for (const auto& dialer : dialers_) {

@@ -23,6 +23,7 @@
 #include "net/tcp/greeter.hpp"
 #include "net/tcp/guard.hpp"
 #include "net/tcp/link.hpp"
+#include "net/tcp/listen.hpp"
 
 namespace parley::tcp {
 
@@ -68,8 +69,7 @@ class Transport : private LinkOwner {
 
   bool dials(PeerIndex peer) const;
   void make_dialer(PeerIndex peer);
-  void accept();
-  void accept_later(Duration delay);
+  Duration accept(boost::asio::ip::tcp::socket socket);
   void greet(boost::asio::ip::tcp::socket socket);
   void greeted(Greeter& greeter, Refusal reason);
   bool connected(PeerIndex peer, boost::asio::ip::tcp::socket socket, noise::Channel channel, const Resume& resume,
@@ -87,8 +87,7 @@ class Transport : private LinkOwner {
   TransportHandler& handler_;
   std::vector<std::unique_ptr<Link>> links_;      // by peer; null for ourselves
   std::vector<std::unique_ptr<Dialer>> dialers_;  // by peer; null where the other side dials
-  boost::asio::ip::tcp::acceptor acceptor_;
-  boost::asio::steady_timer accept_timer_;
+  Acceptor acceptor_;
   boost::asio::steady_timer tick_timer_;
   TokenBucket accepts_;
   HalfOpenTable half_open_;

@@ -10,6 +10,7 @@
 #include "deploy/cluster/local_cluster.hpp"
 #include "deploy/cluster/run_cluster.hpp"
 #include "experiment/command/experiment_of_command.hpp"
+#include "experiment/modules/hosted.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/sweeps/quantas/quantas.hpp"
 #include "net/cluster/shell_words.hpp"
@@ -25,10 +26,8 @@ namespace {
 // At once, and not when the first node has ended for it.
 void require_free_ports(const tcp::Address& first, std::uint32_t processes) {
   boost::asio::io_context io;
-  for (std::uint32_t id = 0; id < processes; ++id) {
-    boost::asio::ip::tcp::acceptor acceptor(io);
-    tcp::open_listener(acceptor, {first.host, static_cast<std::uint16_t>(first.port + id)});
-  }
+  for (std::uint32_t id = 0; id < processes; ++id)
+    tcp::Acceptor(io).open({first.host, static_cast<std::uint16_t>(first.port + id)});
 }
 
 // Where process 0 is to answer; the others do at the ports behind.
@@ -65,6 +64,8 @@ VerbOutcome tell_commands(const VerbCall& call, const Experiment& experiment, co
   const std::uint32_t processes = entry.processes(experiment);
   if (experiment.deploy.hosts.empty())
     experiment.place().fail_at("deploy", "expected member hosts: --ssh needs an address for each node");
+  if (hosted_protocol() != nullptr)
+    throw InputError("command line", "--ssh", "expected a protocol in C++; --hosts copies any other to the hosts");
   const std::vector<tcp::Address> addresses = ssh_addresses(experiment);
   // The remote shell splits the words after the host again; they are constants and numbers.
   const auto print = [&](const std::vector<std::string>& words) { call.listener.answer(shell_line(words) + '\n'); };

@@ -63,8 +63,8 @@ TEST(LoopbackAddresses, StayReservedUntilTheirListenersStart) {
     boost::system::error_code error;
     stranger.bind({boost::asio::ip::address_v4::loopback(), address.port}, error);
     EXPECT_EQ(error, boost::asio::error::address_in_use);
-    Tcp::acceptor listener(io);
-    EXPECT_NO_THROW(open_listener(listener, address));
+    Acceptor listener(io);
+    EXPECT_NO_THROW(listener.open(address));
   }
 }
 
