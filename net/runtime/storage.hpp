@@ -22,6 +22,7 @@ class Storage {
   struct Records {
     std::optional<std::vector<std::byte>> snapshot;  // stands for all records before it
     std::vector<std::vector<std::byte>> entries;
+    bool is_copy = false;  // of load(): they come from a backup, so later ones may be missing
   };
 
   // A node that starts from another's records would break its own promises.

@@ -18,6 +18,14 @@ std::optional<std::uint64_t> File::size() const {
   return static_cast<std::uint64_t>(info.st_size);
 }
 
+FileOrigin File::origin() const {
+  constexpr std::uint64_t kNanoseconds = 1'000'000'000;
+  struct statx status {};
+  if (!is_open() || ::statx(descriptor_, "", AT_EMPTY_PATH, STATX_INO | STATX_BTIME, &status) != 0) return {};
+  const std::uint64_t seconds = static_cast<std::uint64_t>(status.stx_btime.tv_sec);
+  return {status.stx_ino, (status.stx_mask & STATX_BTIME) == 0 ? 0 : seconds * kNanoseconds + status.stx_btime.tv_nsec};
+}
+
 std::optional<std::size_t> File::read_at(std::uint64_t offset, MutableByteView into) const {
   std::size_t done = 0;
   while (done < into.size()) {

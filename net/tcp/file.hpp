@@ -11,6 +11,13 @@
 
 namespace parley::tcp {
 
+// What no copy of a file has in common with it.
+struct FileOrigin {
+  std::uint64_t inode = 0;
+  std::uint64_t birth = 0;  // in nanoseconds; 0 on a file system that keeps no such time
+  friend bool operator==(const FileOrigin&, const FileOrigin&) = default;
+};
+
 class File {
  public:
   File() = default;
@@ -25,6 +32,7 @@ class File {
   bool is_open() const { return descriptor_ >= 0; }
   int descriptor() const { return descriptor_; }
   std::optional<std::uint64_t> size() const;
+  FileOrigin origin() const;  // all 0 on an error
 
   // Bytes read, less than into.size() only at the end of the file; nothing on an error (errno says which).
   std::optional<std::size_t> read_at(std::uint64_t offset, MutableByteView into) const;

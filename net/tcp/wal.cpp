@@ -51,6 +51,11 @@ bool write_zeros(const File& file, std::uint64_t begin, std::uint64_t end) {
 
 }  // namespace
 
+InputError lost_log(const std::string& log, const std::string& witness) {
+  return InputError(log, "", "expected the log of a process that ran before and left " + witness +
+                                 ": put it back, or see docs/deploy.md, \"A lost log\"");
+}
+
 WalEncoder::WalEncoder(WalIdentity identity, const WalRecovery& recovery)
     : identity_(std::move(identity)),
       salt_(recovery.salt),
@@ -95,41 +100,90 @@ WalFile::WalFile(const std::string& folder, const WalIdentity& identity, WalReco
   if (!lock_.is_open()) refuse(folder, "cannot use it as the folder of the log");
   if (::flock(lock_.descriptor(), LOCK_EX | LOCK_NB) != 0) refuse(folder, "another process uses this log");
   ::unlink((path_ + ".new").c_str());  // an unfinished replacement
+  mark_ = WalMark(folder);
   file_ = File(::open(path_.c_str(), O_RDWR | O_CLOEXEC));
-  if (!file_.is_open() && errno == ENOENT) create(identity);
+  if (!file_.is_open() && errno == ENOENT) {
+    if (mark_.sequence() > 0 || mark_.found() == WalMark::Found::kDamaged) throw lost_log(path_, "wal.synced");
+    create(identity);
+  }
   if (!file_.is_open()) refuse(path_, "cannot open the log");
   recover(identity, recovery);
   pages_ = std::make_unique<PageFiles>(folder);
 }
 
 WalFile::~WalFile() {
-  if (file_.is_open() && reserved_ > size_) (void)file_.truncate(size_);
+  if (!file_.is_open()) return;
+  if (reserved_ > size_) (void)file_.truncate(size_);
+  mark_.close();
 }
 
 void WalFile::create(const WalIdentity& identity) {
   if (!sync_ancestors(folder_)) refuse(folder_, "cannot make the folder durable");
+  mark_.open(0, mark_.is_copy());
   Bytes header;
   append_wal_header({identity, new_salt(), 1}, header);
   if (replace(header) != WalStatus::kOk) refuse(path_, "cannot create the log");
 }
 
-void WalFile::recover(const WalIdentity& identity, WalRecovery& recovery) {
-  const Bytes bytes = read_all(path_, file_);
-  const WalScan scan = scan_wal(bytes, identity);
-  if (scan.fault != WalFault::kNone) {
-    throw InputError(path_, "byte " + std::to_string(scan.sound_size),
-                     std::string(to_string(scan.fault)) + "; expected the log of node " +
-                         std::to_string(identity.node) + " of cluster \"" + identity.cluster_id + "\"; " +
-                         std::string(advice_on(scan.fault)));
-  }
-  size_ = scan.sound_size;
-  const ByteView tail = ByteView(bytes).subspan(size_);
+// Empty if the log has all that was durable, as far as anything can tell.
+std::string WalFile::loss_in(const WalScan& scan) const {
+  if (scan.fault == WalFault::kCorrupt) return std::string(to_string(scan.fault));
+  if (mark_.found() == WalMark::Found::kDamaged) return "its length is unknown, as wal.synced is damaged";
+  if (mark_.found() == WalMark::Found::kMissing && scan.format > 1)
+    return "its length is unknown, as wal.synced is missing";
+  if (scan.next_sequence > mark_.sequence()) return {};
+  return "cut short or damaged after record " + std::to_string(scan.next_sequence - 1) + ", though " +
+         std::to_string(mark_.sequence()) + " were durable";
+}
+
+void WalFile::keep_damaged_log() const {
+  std::string kept = path_ + ".damaged";
+  for (int number = 2; ::access(kept.c_str(), F_OK) == 0; ++number) kept = path_ + ".damaged-" + std::to_string(number);
+  const File copy(::open(kept.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+  if (!copy.is_open() || !copy.write_at(0, read_all(path_, file_)) || !copy.sync() || !sync_folder(folder_))
+    refuse(kept, "cannot keep a copy of the damaged log");
+}
+
+// Who was killed before a sync has left a batch, or a name, that can be read and is not durable. After a sync that
+// failed, Linux takes the batch's pages for clean, and another sync would skip them. So it is written again.
+void WalFile::settle_tail(ByteView bytes, const WalScan& scan, WalRecovery& recovery) {
+  size_ = reserved_ = scan.sound_size;
+  const ByteView tail = bytes.subspan(size_);
   const auto last = std::find_if(tail.rbegin(), tail.rend(), [](std::byte byte) { return byte != std::byte{0}; });
   recovery.cut_bytes = static_cast<std::uint64_t>(tail.rend() - last);  // zeros are what was reserved
   if (!tail.empty() && !file_.truncate(size_)) refuse(path_, "cannot cut off a torn tail");
-  // Who was killed before a sync has left entries, or a name, that can be read and are not durable.
-  if (!file_.sync() || !sync_folder(folder_)) refuse(path_, "cannot sync the log");
-  reserved_ = size_;
+  const bool is_in_doubt = scan.next_sequence - 1 > mark_.sequence();
+  if (is_in_doubt && !file_.write_at(scan.last_batch, bytes.first(size_).subspan(scan.last_batch)))
+    refuse(path_, "cannot write its last records again");
+  if (!file_.sync()) refuse(path_, "cannot sync the log");
+}
+
+void WalFile::recover(const WalIdentity& identity, WalRecovery& recovery) {
+  const Bytes bytes = read_all(path_, file_);
+  const WalScan scan = scan_wal(bytes, identity);
+  const std::string place = "byte " + std::to_string(scan.sound_size);
+  const std::string expected =
+      "; expected the log of node " + std::to_string(identity.node) + " of cluster \"" + identity.cluster_id + "\"; ";
+  if (scan.fault != WalFault::kNone && scan.fault != WalFault::kCorrupt)
+    throw InputError(path_, place, std::string(to_string(scan.fault)) + expected + std::string(advice_on(scan.fault)));
+  const std::string loss = loss_in(scan);
+  const std::string consent = folder_ + "/" + std::string(kAcceptLossFile);
+  if (!loss.empty() && ::access(consent.c_str(), F_OK) != 0)
+    throw InputError(path_, place,
+                     loss + expected + std::string(advice_on(WalFault::kCorrupt)) +
+                         "; to go on with what is left of it, create the file " + consent);
+  recovery.is_copy = mark_.is_copy() || !loss.empty();
+  if (!loss.empty()) {
+    keep_damaged_log();
+    mark_.open(0, true);
+  }
+  if (scan.sound_size == kWalHeaderSize && (!loss.empty() || scan.format != kWalFormat)) {
+    create(identity);
+    return recover(identity, recovery);
+  }
+  settle_tail(bytes, scan, recovery);
+  recovery.has_consent = ::unlink(consent.c_str()) == 0;
+  mark_.open(scan.next_sequence - 1, recovery.is_copy);  // which syncs the folder
   if (scan.snapshot) recovery.snapshot.emplace(scan.snapshot->begin(), scan.snapshot->end());
   recovery.entries.clear();
   recovery.entry_bytes = 0;
@@ -148,9 +202,10 @@ WalStatus WalFile::write(const WalBatch& batch) {
   if (fault == DiskFaultKind::kFull) return suffer(*fault, batch);
   if (const int error = pages_->write(batch.maps, batch.replaces); error != 0) return give_up(error);
   if (fault) return suffer(*fault, batch);
-  if (!batch.replaces) return append(batch.bytes);
-  const WalStatus status = replace(batch.bytes);
-  if (status == WalStatus::kOk) pages_->drop_garbage();
+  const WalStatus status = batch.replaces ? replace(batch.bytes) : append(batch.bytes);
+  if (status != WalStatus::kOk) return status;
+  mark_.advance(batch.last_sequence);
+  if (batch.replaces) pages_->drop_garbage();
   return status;
 }
 

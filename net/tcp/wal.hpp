@@ -14,6 +14,8 @@
 #include "net/tcp/file.hpp"
 #include "net/tcp/pages/page_files.hpp"
 #include "net/tcp/wal_format.hpp"
+#include "net/tcp/wal_mark.hpp"
+#include "support/error.hpp"
 
 namespace parley::tcp {
 
@@ -24,6 +26,10 @@ enum class WalStatus : std::uint8_t {
             // recovery will find out)
 };
 
+// An operator accepts a loss with a file of this name in the folder that knows of it. The next start uses it up. No
+// option or setting would do, because those are still there at the next loss.
+inline constexpr std::string_view kAcceptLossFile = "accept-loss";
+
 // What a folder held. Sequence numbers of the entries are consecutive and end below `next_sequence`.
 struct WalRecovery {
   std::optional<Bytes> snapshot;
@@ -32,7 +38,12 @@ struct WalRecovery {
   WalSalt salt{};
   std::uint64_t cut_bytes = 0;    // a torn tail that was removed
   std::uint64_t entry_bytes = 0;  // of the entries in the file: a node may restart often and write little each time
+  bool is_copy = false;           // or has lost records with the operator's consent: the node may have promised more
+  bool has_consent = false;       // it held kAcceptLossFile
 };
+
+// The refusal of a log that is gone, although the file `witness` shows that there was one.
+InputError lost_log(const std::string& log, const std::string& witness);
 
 // What one write and one sync make durable.
 struct WalBatch {
@@ -77,8 +88,8 @@ class WalEncoder {
 class WalFile {
  public:
   // Opens or creates the log of `folder` (created if missing, mode 0700), removes a torn tail, and fills `recovery`.
-  // Throws InputError for a log that is foreign or corrupt, EnvironmentError when the folder cannot be used or another
-  // process uses it.
+  // Throws InputError for a log that is foreign or lacks what was durable, and then leaves the folder as it is. Throws
+  // EnvironmentError when the folder cannot be used or another process uses it.
   WalFile(const std::string& folder, const WalIdentity& identity, WalRecovery& recovery);
   ~WalFile();  // gives back what was reserved
   WalFile(WalFile&&) = default;
@@ -95,6 +106,9 @@ class WalFile {
  private:
   void create(const WalIdentity& identity);
   void recover(const WalIdentity& identity, WalRecovery& recovery);
+  std::string loss_in(const WalScan& scan) const;
+  void keep_damaged_log() const;
+  void settle_tail(ByteView bytes, const WalScan& scan, WalRecovery& recovery);
   [[nodiscard]] WalStatus reserve(std::uint64_t end);
   WalStatus append(ByteView bytes);
   WalStatus replace(ByteView bytes);
@@ -105,6 +119,7 @@ class WalFile {
   std::string path_;
   File lock_;
   File file_;
+  WalMark mark_;
   std::unique_ptr<PageFiles> pages_;
   std::uint64_t size_ = 0;
   std::uint64_t reserved_ = 0;  // of the file; zeros from `size_` on

@@ -16,16 +16,6 @@ constexpr std::size_t kFirstSequenceAt = 48;
 constexpr std::size_t kHeaderDigestAt = 56;
 constexpr std::size_t kRecordDigestAt = 24;
 
-WalDigest digest(const WalSalt& salt, ByteView fields, ByteView payload) {
-  WalDigest result{};
-  crypto_generichash_blake2b_state state;
-  crypto_generichash_blake2b_init(&state, raw(salt.data()), salt.size(), result.size());
-  crypto_generichash_blake2b_update(&state, raw(fields.data()), fields.size());
-  crypto_generichash_blake2b_update(&state, raw(payload.data()), payload.size());
-  crypto_generichash_blake2b_final(&state, raw(result.data()), result.size());
-  return result;
-}
-
 ByteArray<16> cluster_hash(const std::string& cluster_id) {
   const noise::Hash full = noise::hash({as_bytes("parley log"), as_bytes(cluster_id)});
   ByteArray<16> result{};
@@ -40,9 +30,10 @@ bool matches(ByteView bytes, ByteView expected) {
 WalFault scan_header(ByteView file, const WalIdentity& identity, WalScan& scan) {
   if (file.size() < kWalHeaderSize || !matches(file.first(kLogMagic.size()), as_bytes(kLogMagic)))
     return WalFault::kNoLog;
-  if (load_le<std::uint32_t>(file.data() + kFormatAt) != kWalFormat) return WalFault::kFormat;
+  scan.format = load_le<std::uint32_t>(file.data() + kFormatAt);
+  if (scan.format == 0 || scan.format > kWalFormat) return WalFault::kFormat;
   std::copy_n(file.begin() + kSaltAt, scan.salt.size(), scan.salt.begin());
-  if (!matches(file.subspan(kHeaderDigestAt, 16), digest(scan.salt, file.first(kHeaderDigestAt), {}))) {
+  if (!matches(file.subspan(kHeaderDigestAt, 16), wal_digest(scan.salt, file.first(kHeaderDigestAt)))) {
     return WalFault::kHeaderDamaged;
   }
   if (!matches(file.subspan(kOwnerClusterAt, 16), cluster_hash(identity.cluster_id))) return WalFault::kForeignCluster;
@@ -69,7 +60,7 @@ std::optional<Record> parse_record(ByteView bytes, const WalSalt& salt, std::uin
   if (record.head.batch_first > record.head.sequence) return std::nullopt;
   if (length > bytes.size() - kWalRecordHeader) return std::nullopt;
   record.payload = bytes.subspan(kWalRecordHeader, length);
-  if (!matches(bytes.subspan(kRecordDigestAt, 16), digest(salt, bytes.first(kRecordDigestAt), record.payload))) {
+  if (!matches(bytes.subspan(kRecordDigestAt, 16), wal_digest(salt, bytes.first(kRecordDigestAt), record.payload))) {
     return std::nullopt;
   }
   return record;
@@ -88,6 +79,16 @@ bool later_batch_follows(ByteView rest, const WalSalt& salt, std::uint64_t missi
 
 }  // namespace
 
+WalDigest wal_digest(const WalSalt& salt, ByteView fields, ByteView payload) {
+  WalDigest result{};
+  crypto_generichash_blake2b_state state;
+  crypto_generichash_blake2b_init(&state, raw(salt.data()), salt.size(), result.size());
+  crypto_generichash_blake2b_update(&state, raw(fields.data()), fields.size());
+  crypto_generichash_blake2b_update(&state, raw(payload.data()), payload.size());
+  crypto_generichash_blake2b_final(&state, raw(result.data()), result.size());
+  return result;
+}
+
 void append_wal_header(const WalHeader& header, Bytes& out) {
   const std::size_t start = out.size();
   append(out, as_bytes(kLogMagic));
@@ -96,7 +97,7 @@ void append_wal_header(const WalHeader& header, Bytes& out) {
   append(out, cluster_hash(header.identity.cluster_id));
   append(out, header.salt);
   append_le(out, header.first_sequence);
-  append(out, digest(header.salt, ByteView(out).subspan(start), {}));
+  append(out, wal_digest(header.salt, ByteView(out).subspan(start)));
 }
 
 void append_wal_record(const WalSalt& salt, const WalRecordHead& head, ByteView payload, Bytes& out) {
@@ -105,7 +106,7 @@ void append_wal_record(const WalSalt& salt, const WalRecordHead& head, ByteView 
   append_le(out, static_cast<std::uint32_t>(head.kind));
   append_le(out, head.sequence);
   append_le(out, head.batch_first);
-  append(out, digest(salt, ByteView(out).subspan(start), payload));
+  append(out, wal_digest(salt, ByteView(out).subspan(start), payload));
   append(out, payload);
 }
 
@@ -161,10 +162,13 @@ WalScan scan_wal(ByteView file, const WalIdentity& identity) {
     } else {
       scan.entries.push_back(record->payload);
     }
+    if (record->head.batch_first == record->head.sequence) scan.last_batch = scan.sound_size;
     batch_first = record->head.batch_first;
     ++scan.next_sequence;
     scan.sound_size += record->size();
   }
+  const bool continues_older_file = load_le<std::uint64_t>(file.data() + kFirstSequenceAt) > 1;
+  if (continues_older_file && !scan.snapshot) scan.fault = WalFault::kCorrupt;
   return scan;
 }
 

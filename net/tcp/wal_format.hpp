@@ -9,9 +9,10 @@
 // a CRC because libsodium has it and 0.3 microseconds are nothing beside a disk write.
 //
 // A batch is what one write and one fdatasync make durable, and the next batch is written only after that. So damage
-// that is followed by a sound record of a later batch cannot come from a crash: the log is corrupt and is refused.
-// Damage after which no later batch follows is what a crash leaves: it is cut off. The two cannot be told apart for
-// damage inside the very last batch; it is taken for a crash there.
+// that is followed by a sound record of a later batch cannot come from a crash: the log is corrupt and is refused. So
+// is a damaged snapshot, which is whole before its file gets its name. Other damage may be what a crash leaves, and
+// only the mark beside the log can tell (wal_mark.hpp). Format 1 is format 2 without that mark and without a layout
+// in its first record (stored_types.hpp).
 #pragma once
 
 #include <cstdint>
@@ -29,7 +30,7 @@ struct WalIdentity {
   std::uint32_t node = 0;
 };
 
-inline constexpr std::uint32_t kWalFormat = 1;
+inline constexpr std::uint32_t kWalFormat = 2;
 inline constexpr std::size_t kWalHeaderSize = 72;
 inline constexpr std::size_t kWalRecordHeader = 40;
 inline constexpr std::size_t kMaxWalPayload = std::size_t{1} << 30;
@@ -51,6 +52,8 @@ struct WalRecordHead {
   std::uint64_t batch_first = 0;  // <= sequence
 };
 
+WalDigest wal_digest(const WalSalt& salt, ByteView fields, ByteView payload = {});
+
 void append_wal_header(const WalHeader& header, Bytes& out);
 void append_wal_record(const WalSalt& salt, const WalRecordHead& head, ByteView payload, Bytes& out);
 
@@ -71,11 +74,13 @@ std::string_view advice_on(WalFault fault);
 
 struct WalScan {
   WalFault fault = WalFault::kNone;
+  std::uint32_t format = 0;
   WalSalt salt{};
   std::optional<ByteView> snapshot;  // views into the scanned bytes
   std::vector<ByteView> entries;     // after the snapshot, in order
   std::uint64_t next_sequence = 1;
   std::size_t sound_size = 0;  // bytes up to the end of the last sound record; the fault's place if there is one
+  std::size_t last_batch = kWalHeaderSize;  // where the last batch with a sound record begins
 };
 
 // Untrusted bytes; never throws, and takes time in proportion to their number.

@@ -57,6 +57,8 @@ void PageFiles::scan(std::uint32_t file) {
   // A killed process may have left pages that can be read and are not durable.
   const std::optional<std::uint64_t> size = reader.is_open() && reader.sync() ? reader.size() : std::nullopt;
   if (!size) cannot_read(path_of(file));
+  // After a sync that failed, the cache has pages that the disk lacks.
+  static_cast<void>(::posix_fadvise(reader.descriptor(), 0, 0, POSIX_FADV_DONTNEED));
   sizes_[file] = *size;
   std::array<std::byte, kRecordHead> head{};
   for (std::uint64_t offset = 0; *size - offset >= kRecordHead;) {
