@@ -11,7 +11,7 @@ struct StudyEntry;
 
 // Modules share C++ types with the program, so they load only into the release that they were built for. Raise this
 // when one of those types changes between releases.
-inline constexpr std::uint32_t kModuleInterface = 10;
+inline constexpr std::uint32_t kModuleInterface = 11;
 
 // `release` and `interface` keep their places in every version. Exactly one of the other members is set.
 struct ModuleExport {

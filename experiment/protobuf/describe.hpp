@@ -39,6 +39,7 @@ class Descriptions {
     std::vector<const Type*> parts;
     std::vector<std::string_view> names;
     std::vector<std::uint64_t> values;
+    std::vector<reflect::FieldTag> tags;
   };
   struct Described {
     const Type* type = nullptr;
@@ -51,6 +52,11 @@ class Descriptions {
     owned.type.size = sizeof(void*);
     owned.type.parts = owned.parts = std::move(parts);
     return owned;
+  }
+
+  static reflect::FieldTag tag_of(const Field* field) {
+    const bool is_floating = field->cpp_type() == Field::CPPTYPE_FLOAT || field->cpp_type() == Field::CPPTYPE_DOUBLE;
+    return {static_cast<std::uint32_t>(field->number()), is_floating, field->name()};
   }
 
   static std::unique_ptr<Message> make(const google::protobuf::Descriptor* message) {
@@ -80,11 +86,13 @@ class Descriptions {
       const Type* part = oneof != nullptr ? oneof_type(member) : field_type(member);
       owned.parts.push_back(part);
       owned.names.emplace_back(oneof != nullptr ? oneof->name() : field->name());
+      owned.tags.push_back(oneof != nullptr ? reflect::FieldTag() : tag_of(field));
       described.members.push_back(&member);
     }
     owned.type.size = make(message)->SpaceUsedLong();
     owned.type.parts = owned.parts;
     owned.type.names = owned.names;
+    owned.type.tags = owned.tags;
     owned.type.element_at = [](const void* whole, std::size_t index) -> const void* {
       const Member& member = member_at(message_at(whole), index);
       return member.number != 0 ? handle_of(message_at(whole), member) : value_of(message_at(whole), member);
@@ -203,9 +211,12 @@ class Descriptions {
       wrapper.type.offsets = [](const void*, std::uint32_t* out) { *out = 0; };
       alternatives.push_back(&wrapper.type);
     }
-    Type& type = add_type("oneof", std::move(alternatives)).type;
-    describe_oneof(type);
-    return &type;
+    Owned& owned = add_type("oneof", std::move(alternatives));
+    owned.tags.emplace_back();
+    for (const Member* part : member.parts) owned.tags.push_back(tag_of(part->field));
+    owned.type.tags = owned.tags;
+    describe_oneof(owned.type);
+    return &owned.type;
   }
 
   std::deque<Owned> owned_;

@@ -93,7 +93,7 @@ Storage::Records DiskStorage::load(const Owner& owner) {
     if (file.path().filename().string().starts_with("pages-"))
       throw InputError(folder_.string(), "", "its log keeps large maps in other files; open it as NodeOptions::folder");
   writer_ = std::move(writer);
-  return {std::move(recovery.snapshot), std::move(recovery.entries)};
+  return {std::move(recovery.snapshot), std::move(recovery.entries), recovery.is_copy};
 }
 
 void DiskStorage::write(Records records, std::function<void(std::error_code)> done) {

@@ -37,6 +37,7 @@
 #include "net/tcp/message_counts.hpp"
 #include "net/tcp/node_core.hpp"
 #include "net/tcp/node_timers.hpp"
+#include "net/tcp/random_seed.hpp"
 #include "net/world/step.hpp"
 #include "net/world/trace.hpp"
 #include "net/world/world.hpp"
@@ -56,6 +57,8 @@ struct LoggedState {
   DurableType<P> durable{};
 };
 
+using FirstChoices = std::function<std::vector<std::uint64_t>(const LogOpening&)>;
+
 template <Process P>
 class Node : private NodeHandler {
  public:
@@ -66,7 +69,7 @@ class Node : private NodeHandler {
     // Timers that also wait for something outside of the run. While this is false, it is asked again and again.
     std::function<bool(const TimerType<P>&)> may_fire = [](const TimerType<P>&) { return true; };
     // What the first step learns from outside, as fire_now() has it for a later one. Empty: its choices are drawn.
-    std::function<std::vector<std::uint64_t>()> first_choices = [] { return std::vector<std::uint64_t>(); };
+    FirstChoices first_choices = [](const LogOpening&) { return std::vector<std::uint64_t>(); };
     // A handler did not return. This must end the program, since the state may be damaged. Empty: nothing is caught.
     std::function<void(const world::FailedStep&)> on_failed_handler;
     // Both or neither, for a node that steps only by follow(). It gives up the authentic messages that arrive, and
@@ -163,8 +166,14 @@ class Node : private NodeHandler {
     if (core_.stopping() || !local_.up || !timers_.take(timer)) return false;
     supply(std::move(choices));
     on_timer(timer);
-    choices_ = Choices(rng_, &core_);
+    choices_ = drawn_choices();
     return true;
+  }
+  // Protocols make keys and masks of their choices, so no seed may determine them.
+  Choices drawn_choices() {
+    Choices choices(rng_, &core_);
+    choices.set_skew([](Rng&, std::uint64_t, std::uint64_t bound) { return random_below(bound); });
+    return choices;
   }
   Effects<P>& run_handler(const world::Event<P>& event);
   void take_step(world::Event<P> event);
@@ -185,6 +194,7 @@ class Node : private NodeHandler {
     return Clock::now() + (is_held_(timer) ? Duration(kNever) : core_.tick() * static_cast<std::int64_t>(ticks));
   }
   std::uint64_t persist(Effects<P>& effects, std::uint64_t trace_line);  // takes their records
+  std::uint64_t log_state(LoggedState<P> state);
   using Released = std::span<const Effect<P>>;
   void release(Released effects, std::uint64_t log_sequence);
   void send(NodeCore::HeldStep* held, const std::optional<ProcessSet>& to, const typename P::Message& message);
@@ -199,7 +209,7 @@ class Node : private NodeHandler {
   std::function<void(const typename P::Output&)> on_output_;
   std::function<bool(const TimerType<P>&)> is_held_;
   std::function<bool(const TimerType<P>&)> may_fire_;
-  std::function<std::vector<std::uint64_t>()> first_choices_;
+  FirstChoices first_choices_;
   std::function<void(const world::FailedStep&)> on_failed_handler_;
   std::function<void(world::MessageKey, typename P::Message)> on_arrival_;
   std::function<void(const world::Event<P>&, const Effects<P>&)> on_step_;

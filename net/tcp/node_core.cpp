@@ -14,6 +14,7 @@
 #include "net/tcp/shaper.hpp"
 #include "net/tcp/shared_transport.hpp"
 #include "net/tcp/signature_checker.hpp"
+#include "net/tcp/stored_types.hpp"
 #include "net/tcp/transport.hpp"
 #include "net/tcp/verifier.hpp"
 #include "support/check.hpp"

@@ -41,6 +41,7 @@ class Shaper;
 class SharedTransport;
 class CoinKeys;
 class SignatureChecker;
+class StoredTypes;
 class Transport;
 class Verifier;
 enum class WalStatus : std::uint8_t;
@@ -55,7 +56,7 @@ struct NodeOptions {
   std::vector<std::uint32_t> faulty;  // the same
   bool dates_crashes = false;         // the same
   bool traces_stop = false;           // as a crash, where no launcher knows when this node was up
-  std::uint64_t seed = 0;             // of the process's choices and timer draws; 0: from the system
+  std::uint64_t seed = 0;             // of the process's timer draws; 0: from the system
   std::uint64_t snapshot_bytes = std::uint64_t{16} << 20;  // log grown by this much (and the last snapshot): a new one
   std::size_t max_held = std::size_t{64} << 20;
   std::vector<DiskFault> disk_faults;  // for the log
@@ -122,7 +123,11 @@ class NodeCore : private TransportHandler {
   static void check_size(const Cluster& cluster, std::uint32_t nodes, std::uint32_t processes);
 
   // Hands what the log holds to the handler, then is ready to be written to.
-  void open_log(const Cluster& cluster, std::string_view protocol);
+  // The types are those of its records, and `erased` is as for decode().
+  void open_log(const Cluster& cluster, std::string_view protocol, const reflect::Type& snapshot,
+                const reflect::Type& entry, const reflect::ValueOps* erased);
+  // Whether it was written with other types, so that a snapshot must come before any entry.
+  bool has_outdated_log() const;
   // Continues the trace after the line of the last durable step.
   void open_trace(std::string_view protocol, std::uint64_t durable_line);
 
@@ -208,6 +213,7 @@ class NodeCore : private TransportHandler {
   void on_writable(PeerIndex peer) override;
 
   void open_storage(const runtime::Storage::Owner& owner);
+  void recover(const std::optional<Bytes>& snapshot, const std::vector<Bytes>& entries, PageFiles* pages);
   bool settle_signatures(bool are_valid);
   bool peer_up(PeerIndex peer) const;
   bool takes_input() const;
@@ -248,6 +254,7 @@ class NodeCore : private TransportHandler {
   std::shared_ptr<runtime::Transport> transport_;
   std::unique_ptr<Shaper> shaper_;  // none: links are as they are
   std::unique_ptr<NodeLog> log_;
+  std::unique_ptr<StoredTypes> types_;  // with a log
   GroupCommit* disk_ = nullptr;  // `log_`, if that is in a folder
   bool is_paused_ = false;
   std::unique_ptr<TraceFile> trace_;

@@ -138,6 +138,10 @@ void add_state(const NodeMetrics& before, const NodeMetrics& now, Events& events
       events.add(EventLevel::kError, "not_founded",
                  {{"reason", "its folder is empty, and the servers that do not answer may hold the cluster"},
                   {"do", "start them; or, only if this cluster has never run, give each voter's command"}});
+    if (gauge.name == "restoring" && then == before.gauges.end())
+      events.add(EventLevel::kWarning, "restoring",
+                 {{"reason", "its log is a copy, so it waits for a leader, or for all other servers"},
+                  {"do", "start them; if some are gone for good, see docs/operations/lost_folders.md"}});
     if (gauge.name == "strangers" && gauge.value > (then == before.gauges.end() ? 0 : then->value))
       events.add(EventLevel::kError, "other_cluster",
                  {{"servers", gauge.value}, {"do", "their logs began elsewhere: see docs/operations/lost_folders.md"}});
@@ -146,6 +150,13 @@ void add_state(const NodeMetrics& before, const NodeMetrics& now, Events& events
 }
 
 }  // namespace
+
+std::string event_text(PeerIndex own, std::string_view name, const nlohmann::ordered_json& fields) {
+  std::string text = fmt::format("node {} {}", own, name);
+  for (const auto& [key, value] : fields.items())
+    text += fmt::format(" {}={}", key, value.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
+  return text;
+}
 
 std::vector<NodeEvent> events_between(const NodeMetrics& before, const NodeMetrics& now, PeerIndex own) {
   Events events;

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -19,6 +20,9 @@ struct NodeEvent {
   std::string name;               // snake_case
   nlohmann::ordered_json fields;  // an object of numbers and texts
 };
+
+// As in: node 2 refused reason="wrong_key" count=3
+std::string event_text(PeerIndex own, std::string_view name, const nlohmann::ordered_json& fields);
 
 // Of the node `own`:
 //   peer_up                 peer

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "net/tcp/random_seed.hpp"
 #include "net/tcp/signed_types.hpp"
 #include "net/tcp/wal_format.hpp"
 #include "protocols/core/coin_threshold.hpp"
@@ -40,7 +39,7 @@ Node<P>::Node(const EventLoop& io, typename P::Config config, const Cluster& clu
       on_arrival_(std::move(callbacks.on_arrival)),
       on_step_(std::move(callbacks.on_step)),
       rng_(Rng::stream(options.seed != 0 ? options.seed : random_seed(), own)),
-      choices_(rng_, &core_),
+      choices_(drawn_choices()),
       stepper_(config_),
       local_(world::unstarted<P>(config_)),
       timers_(io, [this](const TimerType<P>& timer) { on_timer(timer); }),
@@ -55,7 +54,9 @@ Node<P>::Node(const EventLoop& io, typename P::Config config, const Cluster& clu
   has_signed_messages_ = may_hold_signatures(reflect::const_ref(example));
   for (const std::string_view kind : facts().message_kinds) delivered_by_type_.push_back({kind, 0});
   if (has_signed_messages_) core_.open_kernels(cluster);
-  if (facts().has_records && core_.options().keeps_log) core_.open_log(cluster, facts().name);
+  if (facts().has_records && core_.options().keeps_log)
+    core_.open_log(cluster, facts().name, reflect::Description<LoggedState<P>>::kType,
+                   reflect::Description<LoggedStep<P>>::kType, value_ops_of<P>(config_));
   core_.open_trace(facts().name, durable_line_);
 }
 
@@ -87,14 +88,16 @@ void Node<P>::boot() {
     if (!trace->ended()) trace->append_crash(world::describe_step<P>(0, event, local_, {}, 0));
     event.kind = world::EventKind::kRestart;
   }
-  if constexpr (kDurable && requires { P::before_start(config_, self_, local_.durable); }) {
-    LoggedState<P> emptied{durable_line_, local_.durable};
-    if (core_.has_log() && P::before_start(config_, self_, emptied.durable))
-      (void)core_.log_snapshot(encode(emptied), {});
+  if (core_.has_log()) {
+    LoggedState<P> state{durable_line_, local_.durable};
+    bool is_new = core_.has_outdated_log();
+    if constexpr (requires { P::before_start(config_, self_, state.durable); })
+      is_new |= P::before_start(config_, self_, state.durable);
+    if (is_new) (void)log_state(std::move(state));
   }
-  if (std::vector<std::uint64_t> given = first_choices_(); !given.empty()) supply(std::move(given));
+  if (auto given = first_choices_(core_.counters().opening); !given.empty()) supply(std::move(given));
   take_step(std::move(event));
-  choices_ = Choices(rng_, &core_);
+  choices_ = drawn_choices();
 }
 
 template <Process P>
@@ -305,17 +308,20 @@ std::uint64_t Node<P>::persist(Effects<P>& effects, std::uint64_t trace_line) {
     for (Effect<P>& effect : effects) {
       if (auto* record = std::get_if<Persist<P>>(&effect)) step.records.push_back(std::move(record->record));
     }
-    LargeMaps maps = core_.logs_pages() ? detach_maps(step) : LargeMaps();
+    const LargeMaps maps = core_.logs_pages() ? detach_maps(step) : LargeMaps();
     payload_.clear();
     encode_to(step, payload_);
     const std::uint64_t sequence = core_.log(payload_, maps);
-    if (!core_.wants_snapshot()) return sequence;
-    LoggedState<P> state{trace_line, local_.durable};
-    if (core_.logs_pages()) maps = detach_maps(state);
-    return core_.log_snapshot(encode(state), maps);
+    return core_.wants_snapshot() ? log_state({trace_line, local_.durable}) : sequence;
   } else {
     return 0;
   }
+}
+
+template <Process P>
+std::uint64_t Node<P>::log_state(LoggedState<P> state) {
+  const LargeMaps maps = core_.logs_pages() ? detach_maps(state) : LargeMaps();
+  return core_.log_snapshot(encode(state), maps);
 }
 
 // Payloads and outputs leave in order, at once or when the step's entry in the log is durable.

@@ -32,7 +32,15 @@ struct SignatureMetrics {
   std::uint64_t largest_batch = 0;
 };
 
+// What a node found when it opened its log. All false without one.
+struct LogOpening {
+  bool is_empty = false;
+  bool is_copy = false;         // as in WalRecovery
+  std::uint64_t cut_bytes = 0;  // likewise
+};
+
 struct NodeMetrics {
+  LogOpening opening;
   std::uint64_t steps = 0;
   std::uint64_t delivered = 0;  // messages given to the handler
   std::uint64_t sent = 0;       // payloads, a broadcast is one

@@ -9,6 +9,7 @@
 #include <boost/asio/post.hpp>
 
 #include "support/error.hpp"
+#include "support/resources.hpp"
 
 namespace parley::tcp {
 namespace {
@@ -20,10 +21,8 @@ constexpr std::array kNodeOperations{gpu::Operation::kDigest, gpu::Operation::kV
 std::atomic<double> seconds_verifying{0};
 
 unsigned spare_cores() {
-  constexpr int kMost = 16;  // a batch seldom splits into more parts
-  cpu_set_t cores{};
-  sched_getaffinity(0, sizeof cores, &cores);
-  return static_cast<unsigned>(std::clamp(CPU_COUNT(&cores) - 1, 0, kMost));
+  constexpr unsigned kMost = 16;  // a batch seldom splits into more parts
+  return std::min(support::usable_cores() - 1, kMost);
 }
 
 }  // namespace

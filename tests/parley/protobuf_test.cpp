@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "all_fields.pb.h"
+#include "tests/net/tcp/stored_as.hpp"
 
 namespace parley {
 namespace {
@@ -60,6 +61,26 @@ TEST(ProtobufValues, AreEqualAndHashAlikeExactlyWhenProtobufSaysSo) {
       EXPECT_EQ(hash128(a) == hash128(b), is_same) << first << " / " << second;
       EXPECT_EQ(encode(a) == encode(b), is_same) << first << " / " << second;
     }
+}
+
+TEST(ProtobufValues, AStoredOneIsReadByAChangedSchemaAsProtobufWouldReadIt) {
+  Rng rng(1);
+  for (int round = 0; round < 300; ++round) {
+    All message;
+    for (int part = 0; part < 6; ++part) message.MergeFrom(parsed(kFields.at(rng.below(kFields.size()))));
+    all_fields::Later wanted;
+    ASSERT_TRUE(wanted.ParseFromString(message.SerializeAsString()));
+    wanted.DiscardUnknownFields();
+    const auto read = tcp::test::stored_as<all_fields::Later>(message);
+    ASSERT_TRUE(read) << read.error();
+    EXPECT_TRUE(MessageDifferencer::Equals(*read, wanted)) << message.DebugString() << read->DebugString();
+  }
+}
+
+TEST(ProtobufValues, AStoredOneIsRefusedWhereProtobufWouldMisreadIt) {
+  EXPECT_EQ(tcp::test::stored_as<all_fields::Renumbered>(parsed("leaf {number: 7}").leaf()).error(),
+            "number: it no longer has the number 1");
+  EXPECT_EQ(tcp::test::stored_as<all_fields::Retyped>(parsed("real: 0.5")).error(), "real: its type has changed");
 }
 
 TEST(ProtobufValues, SurviveTheCodecAndTheWireWhateverIsDecoded) {

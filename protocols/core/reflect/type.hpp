@@ -12,6 +12,7 @@
 
 namespace parley::reflect {
 
+// Logs store these numbers (net/tcp/layout.hpp), so a new kind goes at the end.
 enum class Kind : std::uint8_t {
   kBool,
   kInteger,
@@ -38,6 +39,13 @@ inline constexpr std::size_t kMaxFields = 200;  // the most that Boost.PFR suppo
 using ReadEntry = FunctionRef<void(const void* key, const void* mapped)>;
 using WriteEntry = FunctionRef<void(void* key, void* mapped)>;
 
+// What identifies a field of a Protobuf message, wherever it stands in the file.
+struct FieldTag {
+  std::uint32_t number = 0;  // 0: a oneof, or its alternative that no field is set
+  bool is_floating = false;  // it is described as the integer with the same bits
+  std::string_view name;
+};
+
 // Each kind has only the accessors that it needs; the others are null.
 struct Type {
   Kind kind = Kind::kStruct;
@@ -53,6 +61,7 @@ struct Type {
   std::span<const Type* const> parts;
   std::span<const std::string_view> names;             // of fields or enumerators
   std::span<const std::uint64_t> values;               // of those enumerators, ascending
+  std::span<const FieldTag> tags;                      // of the parts of a Protobuf message or oneof
   const std::type_info* statement_identity = nullptr;  // kSigned
   const Type* digested = nullptr;                      // of a DigestOf<T>: T
 
