@@ -1,6 +1,6 @@
-// Histories that have split. A server that returns from a backup has forgotten votes and acknowledgements, so it can
-// elect a leader that lacks committed entries, or a second leader of one term. Raft would then let replicas differ for
-// good: it takes entries of equal index and term for equal. Under guard_folders a follower therefore checks:
+// Histories that have split. A server whose disk was rolled back has forgotten votes and acknowledgements and cannot
+// know it, so it can elect a leader that lacks committed entries, or a second leader of one term. Raft would then let
+// replicas differ for good: it takes entries of equal index and term for equal. Under guard_folders a follower checks:
 //  1. that the leader contradicts none of its committed entries (Leader Completeness, figure 3 of the paper);
 //  2. that entries of equal index and term hold the same command (Log Matching);
 //  3. that its registers have the leader's checksum at the same index (State Machine Safety). This covers entries that

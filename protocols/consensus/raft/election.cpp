@@ -134,6 +134,14 @@ void join_newer_term(const Config& config, Server& server, Term term, RaftContex
   tell_vote(server, context);
 }
 
+// Its own name stands for a vote that it may have given and forgotten.
+void forgo_vote(Server& server, RaftContext& context) {
+  if (server.voted_for || server.term == 0) return;
+  server.voted_for = context.self();
+  save_term_and_vote(server, context);
+  tell_vote(server, context);
+}
+
 void on_election_timeout(const Config& config, Server& server, RaftContext& context) {
   if (!stands_at_timeout(server, context.self()) || !has_rejoined(server))
     return become_follower(config, server, context);

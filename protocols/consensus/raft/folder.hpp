@@ -10,8 +10,8 @@
 
 namespace parley::raft {
 
-// Drawn at random when a server finds its folder empty, and never 0. Of another type than terms: stored traces
-// depend on which messages have the same shape (protocols/core/mutate.hpp).
+// Drawn at random when a server finds its folder empty or copied, and never 0. Of another type than terms: stored
+// traces depend on which messages have the same shape (protocols/core/mutate.hpp).
 using FolderId = std::int64_t;
 using FolderIds = std::map<ProcessId, FolderId>;
 
@@ -30,7 +30,8 @@ struct LogPosition {
 // Whether the server had another folder before this one.
 enum class Past : std::uint8_t {
   kUnknown,
-  kLost,  // only a simulation knows that
+  kLost,    // only a simulation knows that
+  kCopied,  // it has joined, but its log is a copy (restoring.hpp)
 };
 
 // A server with an empty folder makes one choice: its id, and whether it is known to be new. A node supplies it.
@@ -69,6 +70,17 @@ struct Hello {
   Origin origin;
   bool is_reply = false;
 };
+// A server whose log is a copy asks how far the others are.
+struct Recall {
+  FolderId folder = 0;
+};
+struct Recollection {
+  FolderId folder = 0;           // that asked
+  std::optional<Origin> origin;  // none: the sender's folder is empty
+  Term term = 0;
+  LogPosition end;     // of its log
+  ProcessSet members;  // according to that log
+};
 // A checksum of the leader's registers after the entries up to `index`.
 struct Audit {
   Term term = 0;
@@ -88,6 +100,13 @@ struct CensusTally {
   ProcessSet agreed;  // the servers that have named exactly these
 };
 
+struct RecallTally {
+  ProcessSet answered;
+  Term term = 0;       // the latest of theirs
+  LogPosition end;     // of the most up-to-date log
+  ProcessSet members;  // according to that log
+};
+
 struct Survey {
   std::optional<Origin> origin;  // the first that the client was told
   ProcessSet strangers;          // servers that told another
@@ -102,6 +121,7 @@ struct Barrier {
 // Only `folder` is durable.
 struct Standing {
   Folder folder;
+  Added<RecallTally> recall = {};  // while its log is a copy
   FolderIds empty_voters;          // while joining: those that answered with a new folder, spares too
   Added<Audit> audit = {};         // of an index that this server has yet to commit
   bool has_waited = false;         // for the other voters

@@ -12,6 +12,8 @@ void arm_election_timer(const Config& config, RaftContext& context);
 // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (figure 2, all
 // servers). Durable when it returns.
 void join_newer_term(const Config& config, Server& server, Term term, RaftContext& context);
+// It votes for nobody else in its present term.
+void forgo_vote(Server& server, RaftContext& context);
 void become_follower(const Config& config, Server& server, RaftContext& context);
 void arm_quorum_timer(const Config& config, const Server& leader, RaftContext& context);
 void on_quorum_due(const Config& config, Server& server, RaftContext& context);

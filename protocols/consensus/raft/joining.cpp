@@ -6,6 +6,8 @@
 #include "protocols/consensus/raft/founding.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/membership.hpp"
+#include "protocols/consensus/raft/restoring.hpp"
+#include "protocols/core/copied_log.hpp"
 #include "support/error.hpp"
 
 namespace parley::raft {
@@ -23,14 +25,8 @@ bool fits_servers(const Config& config, const Origin& origin) {
   return origin.voters > 0 && origin.voters <= origin.servers && origin.servers <= config.n;
 }
 
-void note_cluster(Folder& folder, RaftContext& context) {
-  if (!std::exchange(folder.has_seen_cluster, true)) context.persist(folder);
-}
-
-void take_part(const Config& config, Server& server, RaftContext& context) {
-  if (has_identity(server) && config.n > 1) context.broadcast(Hello{origin_of(config, server), false});
-  const bool stands = config.first_stands && server.term == 0 && context.self() == ProcessId{0};
-  stands ? on_election_timeout(config, server, context) : arm_election_timer(config, context);
+FolderId folder_id_of(std::uint64_t choice) {
+  return 1 + static_cast<FolderId>(choice % kFolderIds);
 }
 
 void enter_cluster(const Config& config, Server& server, const Origin& origin, LogPosition floor,
@@ -49,7 +45,7 @@ void begin_joining(const Config& config, Server& server, RaftContext& context) {
   Folder& folder = server.standing->folder;
   if (folder.id == 0) {
     const std::uint64_t choice = context.choose(2 * kFolderIds);
-    folder.id = 1 + static_cast<FolderId>(choice % kFolderIds);
+    folder.id = folder_id_of(choice);
     if (choice >= kFolderIds) folder.past = Past::kUnknown;
     context.persist(folder);
   }
@@ -75,6 +71,16 @@ std::optional<LogPosition> admission_of(const Config& config, Server& server, Pr
 }
 
 }  // namespace
+
+void note_cluster(Folder& folder, RaftContext& context) {
+  if (!std::exchange(folder.has_seen_cluster, true)) context.persist(folder);
+}
+
+void take_part(const Config& config, Server& server, RaftContext& context) {
+  if (has_identity(server) && config.n > 1) context.broadcast(Hello{origin_of(config, server), false});
+  const bool stands = config.first_stands && server.term == 0 && context.self() == ProcessId{0};
+  stands ? on_election_timeout(config, server, context) : arm_election_timer(config, context);
+}
 
 Standing& standing_of(const Config& config, Server& server) {
   if (!server.standing) server.standing.emplace().folder.origin = configured_origin(config);
@@ -102,19 +108,24 @@ void read_folder(const Config& config, const Durable& durable, Server& server) {
 }
 
 void start_server(const Config& config, Server& server, RaftContext& context) {
+  if (const auto copy = copied_log(context.choices()); copy && !has_diverged(server)) {
+    standing_of(config, server);
+    note_copy(server, folder_id_of(*copy), context);
+  }
   if (is_joining(server)) return begin_joining(config, server, context);
   if (config.guard_folders) {
     // A log of an earlier release gets its origin here, and the list of servers may have grown.
     Folder folder = server.standing ? server.standing->folder : Folder{};
     folder.origin.emplace(origin_of(config, server)).servers = config.n;
     context.persist(std::move(folder));
-  } else if (has_diverged(server)) {  // the operator rebuilds the cluster from this log
+  } else if (has_diverged(server) || is_restoring(server)) {  // the operator rebuilds the cluster from this log
     server.standing->folder.diverged_at.reset();
+    server.standing->folder.past.reset();
     context.persist(server.standing->folder);
   }
   // The state machine begins at the last snapshot. Term 0 means that nothing ever happened here.
   if (server.term > 0) context.emit(problems::Restored{server.commit});
-  take_part(config, server, context);
+  is_restoring(server) ? ask_for_readmission(config, server, context) : take_part(config, server, context);
 }
 
 void found_cluster(const Config& config, Server& server, const Origin& origin, RaftContext& context) {
@@ -132,12 +143,14 @@ bool listens_to(const Config& config, Server& server, ProcessId from, RaftContex
     note_cluster(standing.folder, context);
     return false;
   }
-  if (has_identity(server) ? standing.verified.contains(from) : !standing.strangers.contains(from)) return true;
+  if (has_identity(server) ? standing.verified.contains(from) : !standing.strangers.contains(from))
+    return !is_restoring(server);
   context.send(from, Hello{origin_of(config, server), false});
   return false;
 }
 
-void on_join_due(const Config& config, const Server& server, RaftContext& context) {
+void on_join_due(const Config& config, Server& server, RaftContext& context) {
+  if (is_restoring(server)) return ask_for_readmission(config, server, context);
   if (!is_joining(server) || config.n == 1) return;
   context.broadcast(Join{server.standing->folder.id});
   context.set_timer(JoinDue{}, Ticks{config.heartbeat_ticks});
@@ -168,6 +181,9 @@ void on_join_reply(const Config& config, Server& server, ProcessId from, const J
 }
 
 void on_admit(const Config& config, Server& server, ProcessId from, const Admit& admit, RaftContext& context) {
+  if (is_restoring(server) && admit.folder == server.standing->folder.id &&
+      is_same_cluster(admit.origin, origin_of(config, server)))
+    return end_restoring(config, server, admit.floor.term, admit.floor, context);
   if (!is_joining(server) || admit.folder != server.standing->folder.id || !fits_servers(config, admit.origin)) return;
   enter_cluster(config, server, admit.origin, admit.floor, context);
   server.standing->verified.insert(from);

@@ -15,7 +15,7 @@
 //
 // Founding. See founding.hpp. Servers of two clusters ignore each other, so no log is overwritten.
 //
-// A folder from a backup looks like that of a server that was down, so it votes. What comes of that: divergence.hpp.
+// A folder that is a copy: see restoring.hpp.
 #pragma once
 
 #include <utility>
@@ -28,6 +28,10 @@ inline bool is_joining(const Server& server) {
   return server.standing && !server.standing->folder.origin;
 }
 
+inline bool is_restoring(const Server& server) {
+  return server.standing && server.standing->folder.past && *server.standing->folder.past == Past::kCopied;
+}
+
 // Whether a log that ends there holds all that this server may have forgotten.
 inline bool reaches_floor(const Server& server, Term last_term, Index last_index) {
   if (!server.standing) return true;
@@ -36,7 +40,8 @@ inline bool reaches_floor(const Server& server, Term last_term, Index last_index
 }
 
 inline bool has_rejoined(const Server& server) {
-  return !is_joining(server) && reaches_floor(server, server.log.last_term(), server.log.last_index());
+  return !is_joining(server) && !is_restoring(server) &&
+         reaches_floor(server, server.log.last_term(), server.log.last_index());
 }
 
 // Made on first use: the state holds no standing as long as the configuration says it all.
@@ -47,12 +52,14 @@ Origin origin_of(const Config& config, const Server& server);
 // Throws InputError if the configuration has fewer servers than the folder knows.
 void read_folder(const Config& config, const Durable& durable, Server& server);
 void start_server(const Config& config, Server& server, Context<Protocol>& context);
+void take_part(const Config& config, Server& server, Context<Protocol>& context);
+void note_cluster(Folder& folder, Context<Protocol>& context);
 void found_cluster(const Config& config, Server& server, const Origin& origin, Context<Protocol>& context);
 
 // Whether the server takes part in Raft with `from`. If it cannot tell yet, it asks.
 bool listens_to(const Config& config, Server& server, ProcessId from, Context<Protocol>& context);
 
-void on_join_due(const Config& config, const Server& server, Context<Protocol>& context);
+void on_join_due(const Config& config, Server& server, Context<Protocol>& context);
 void on_founding_due(const Config& config, Server& server, Context<Protocol>& context);
 void on_join(const Config& config, Server& server, ProcessId from, const Join& join, Context<Protocol>& context);
 void on_join_reply(const Config& config, Server& server, ProcessId from, const JoinReply& reply,

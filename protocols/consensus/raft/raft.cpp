@@ -9,6 +9,7 @@
 #include "protocols/consensus/raft/hand_over.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/joining.hpp"
+#include "protocols/consensus/raft/restoring.hpp"
 #include "protocols/consensus/raft/ticks.hpp"
 #include "protocols/consensus/register_settings.hpp"
 #include "support/overloaded.hpp"
@@ -20,7 +21,8 @@ namespace {
 bool is_about_folders(const Protocol::Message& message) {
   return std::holds_alternative<Join>(message) || std::holds_alternative<JoinReply>(message) ||
          std::holds_alternative<Admit>(message) || std::holds_alternative<Hello>(message) ||
-         std::holds_alternative<Census>(message);
+         std::holds_alternative<Census>(message) || std::holds_alternative<Recall>(message) ||
+         std::holds_alternative<Recollection>(message);
 }
 
 // A client that has met two clusters cannot tell which has the data, so it accepts no more answers.
@@ -74,6 +76,8 @@ void server_message(const Config& config, Server& server, ProcessId from, const 
                  [&](const Hello& m) { on_hello(config, server, from, m, context); },
                  [&](const Audit& m) { on_audit(config, server, from, m, context); },
                  [&](const Census& m) { on_census(config, server, from, m, context); },
+                 [&](const Recall& m) { on_recall(config, server, from, m, context); },
+                 [&](const Recollection& m) { on_recollection(config, server, from, m, context); },
                  [](const Reply&) {},
                  [&](const Redirect& m) { on_hand_over(config, server, from, m, context); },
              },
@@ -170,6 +174,7 @@ std::vector<Gauge> Protocol::gauges(const State& state) {
                          // A removed server may never learn of it, but no leader talks to it any more.
                          {"ready", server->leader && has_rejoined(*server) ? 1U : 0U}};
   if (awaits_confirmation(*server)) all.push_back({"not_founded", 1});
+  if (is_restoring(*server)) all.push_back({"restoring", 1});
   if (!server->members) return all;
   all.push_back({"voters", server->members->voters.size()});
   // A node's readiness counts connections to these.

@@ -259,7 +259,8 @@ struct Protocol {
   using Durable = raft::Durable;
   using Record = raft::Record;
   using Message = std::variant<RequestVote, Vote, AppendEntries, Accepted, Refused, Request, Reply, Redirect,
-                               InstallSnapshot, PreVote, PreVoteGranted, Join, JoinReply, Admit, Hello, Audit, Census>;
+                               InstallSnapshot, PreVote, PreVoteGranted, Join, JoinReply, Admit, Hello, Audit, Census,
+                               Recall, Recollection>;
   using Timer = std::variant<ElectionTimeout, HeartbeatDue, RetryDue, consensus::AskDue, LogLost, LogShortened,
                              JoinDue, FoundingDue, QuorumDue, FirstStartConfirmed, SurveyDue, FlowDue>;
   using Output = problems::ReplicatedLogOutput;

@@ -56,10 +56,12 @@ bool persists_first(const Effects<P>& effects) {
 
 class Node {
  public:
-  explicit Node(const Config& config = {}, ProcessId self = kP0, Durable durable = {})
-      : config_(config), stepper_(config_), self_(self) {
+  explicit Node(const Config& config = {}, ProcessId self = kP0, Durable durable = {},
+                std::vector<std::uint64_t> first_choices = {})
+      : config_(config), stepper_(config_), self_(self), choices_(std::move(first_choices)) {
     local_.durable = std::move(durable);
     start();
+    choices_ = Choices();
   }
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
