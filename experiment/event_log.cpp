@@ -29,12 +29,6 @@ spdlog::level::level_enum level_of(tcp::EventLevel level) {
 
 }  // namespace
 
-std::string as_text(std::uint32_t node, std::string_view name, const ordered_json& fields) {
-  std::string text = fmt::format("node {} {}", node, name);
-  for (const auto& [key, value] : fields.items()) text += fmt::format(" {}={}", key, dump(value));
-  return text;
-}
-
 std::string as_members(std::uint32_t node, std::string_view name, const ordered_json& fields) {
   ordered_json object{{"node", node}, {"event", name}};
   object.update(fields);
@@ -60,7 +54,7 @@ void EventLog::write(const tcp::NodeEvent& event) {
 void EventLog::write(tcp::EventLevel level, std::string_view name, ordered_json fields) {
   const auto wanted = level_of(level);
   if (!logger_->should_log(wanted)) return;
-  logger_->log(wanted, "{}", json_ ? as_members(node_, name, fields) : as_text(node_, name, fields));
+  logger_->log(wanted, "{}", json_ ? as_members(node_, name, fields) : tcp::event_text(node_, name, fields));
 }
 
 bool EventLog::tells_outputs() const {
@@ -71,7 +65,7 @@ void EventLog::write_output(const std::string& text) {
   if (!tells_outputs()) return;
   const ordered_json fields{{"text", text}};
   logger_->log(spdlog::level::debug, "{}",
-               json_ ? as_members(node_, "output", fields) : as_text(node_, "output", fields));
+               json_ ? as_members(node_, "output", fields) : tcp::event_text(node_, "output", fields));
 }
 
 }  // namespace parley::cli

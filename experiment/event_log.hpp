@@ -40,8 +40,7 @@ class EventLog {
   std::uint32_t node_;
 };
 
-// What follows the level in a line of text, and in one of JSON (its members, without the braces).
-std::string as_text(std::uint32_t node, std::string_view name, const nlohmann::ordered_json& fields);
+// What follows the level in a line of JSON: its members, without the braces.
 std::string as_members(std::uint32_t node, std::string_view name, const nlohmann::ordered_json& fields);
 
 }  // namespace parley::cli

@@ -10,6 +10,7 @@
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/node/link_shape.hpp"
+#include "experiment/node/node_run.hpp"
 #include "net/cluster/disk_fault_text.hpp"
 #include "net/tcp/await_name.hpp"
 #include "net/tcp/cluster.hpp"
@@ -17,8 +18,6 @@
 #include "support/error.hpp"
 
 namespace parley::cli {
-
-constexpr std::string_view kGuardFolders = "guard_folders";
 
 Experiment experiment_of(const tcp::Cluster& cluster) {
   nlohmann::json document{{"protocol", cluster.protocol}, {"n", cluster.node_count}, {"t", 0}};
@@ -37,10 +36,7 @@ Experiment experiment_of(const tcp::Cluster& cluster) {
 
 Experiment guarded_experiment_of(tcp::Cluster cluster) {
   const Experiment given = experiment_of(cluster);
-  const auto guard = [&](const ParameterType& type, void*) {
-    if (std::ranges::count(type.names, kGuardFolders) > 0) cluster.parameters.emplace(kGuardFolders, true);
-  };
-  loaded_module(find_protocol(given).name).configure({given.n, given.t, Topology(), guard});
+  guard_folders(loaded_module(find_protocol(given).name), given.n, given.t, cluster.parameters);
   return experiment_of(cluster);
 }
 
@@ -67,25 +63,11 @@ void check_key(const tcp::Cluster& cluster, std::uint32_t id, const std::filesys
 
 namespace {
 
-// A log that is gone while something else of the process is there was lost.
-void require_log(const NodeOptions& options) {
-  const std::filesystem::path log = options.folder / fmt::format("data-{}", options.id) / "wal.log";
-  if (std::filesystem::exists(log)) return;
-  for (const char* const rest : {"trace.jsonl", "result"}) {
-    const std::string name = fmt::format("node-{}.{}", options.id, rest);
-    if (std::filesystem::exists(options.folder / name))
-      throw InputError(log.string(), "",
-                       fmt::format("expected the log of a process that ran before and left {}: put it back, or see "
-                                   "docs/deploy.md, \"A lost log\"",
-                                   name));
-  }
-}
-
 // A guarded client takes steps that such a trace could not replay. Servers are guarded whatever their trace says.
 bool is_client_of_unguarded_trace(const tcp::Cluster& cluster, const NodeOptions& options) {
   if (options.id < cluster.node_count || !options.trace) return false;
   const nlohmann::json header = header_of_trace(options.folder / fmt::format("node-{}.trace.jsonl", options.id));
-  const nlohmann::json::json_pointer guard(fmt::format("/experiment/parameters/{}", kGuardFolders));
+  const nlohmann::json::json_pointer guard("/experiment/parameters/guard_folders");
   return header.is_object() && (!header.contains(guard) || header.at(guard) != true);
 }
 
@@ -146,10 +128,8 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
     shape_links(cluster, experiment, options);
     std::filesystem::create_directories(options.folder);
     const ProtocolEntry& entry = find_protocol(experiment);
-    for (NodeOptions own = options; own.id < cluster.group_end(options.id); ++own.id) {
-      if (own.id != options.id) check_key(cluster, own.id, own.key.replace_filename(fmt::format("{}.key", own.id)));
-      if (entry.has_durable) require_log(own);
-    }
+    for (std::uint32_t id = options.id + 1; id < cluster.group_end(options.id); ++id)
+      check_key(cluster, id, files_of_node(options, id).key);
     if (command.parent == 0) tell_of_plans(experiment, options);
     if (options.id < cluster.node_count) await_own_name(cluster.addresses[options.id].host, options);
     return entry.node(experiment, options);

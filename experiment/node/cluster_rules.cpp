@@ -9,6 +9,7 @@
 #include "experiment/modules/catalog.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/modules/module.hpp"
+#include "experiment/node/start_up.hpp"
 #include "experiment/readers/parameters.hpp"
 #include "net/tcp/cluster.hpp"
 
@@ -35,19 +36,13 @@ std::optional<ErasedConfig> declared_config(const Cluster& cluster) {
       .configure({experiment.n, fault_bound_of(cluster), experiment.network.topology, read});
 }
 
-// An enumerator may be declared without its quotes.
-nlohmann::json safe_value_of(const UnsafeParameter& parameter) {
-  const nlohmann::json value = nlohmann::json::parse(parameter.safe_value, nullptr, false);
-  return value.is_discarded() ? nlohmann::json(parameter.safe_value) : value;
-}
-
 std::map<std::string_view, std::string> safe_values_by_protocol() {
   std::map<std::string_view, std::string> all;
   for (const cli::ProtocolSummary& protocol : cli::protocol_summaries()) {
     if (cli::protocol_named(protocol.name) == nullptr) continue;
     nlohmann::json values;
     for (const UnsafeParameter& parameter : cli::loaded_module(protocol.name).table->unsafe)
-      if (parameter.is_unsafe == nullptr) values[std::string(parameter.name)] = safe_value_of(parameter);
+      if (parameter.is_unsafe == nullptr) values[std::string(parameter.name)] = cli::safe_value_of(parameter);
     if (!values.empty()) all[protocol.name] = values.dump();
   }
   return all;
@@ -80,20 +75,8 @@ std::span<const SafeValues> safe_values() {
 }
 
 std::vector<std::string> unsafe_overrides(const Cluster& cluster) {
-  std::vector<std::string> overrides;
-  if (cluster.beyond_resilience) overrides.emplace_back("beyond_resilience=true");
   const std::optional<ErasedConfig> config = declared_config(cluster);
-  if (!config) return overrides;
-  for (const UnsafeParameter& parameter : config->table().unsafe) {
-    const std::string name(parameter.name);
-    const bool is_given = cluster.parameters.contains(name);
-    const bool is_unsafe = parameter.is_unsafe != nullptr
-                               ? parameter.is_unsafe(config->value.get())
-                               : is_given && cluster.parameters[name] != safe_value_of(parameter);
-    if (is_unsafe) overrides.push_back(name + "=" + (is_given ? cluster.parameters[name].dump() : "default"));
-  }
-  std::sort(overrides.begin() + (cluster.beyond_resilience ? 1 : 0), overrides.end());
-  return overrides;
+  return cli::unsafe_settings(cluster, config ? &*config : nullptr);
 }
 
 }  // namespace parley::tcp

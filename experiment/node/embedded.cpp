@@ -1,5 +1,6 @@
 #include "experiment/node/embedded.hpp"
 
+#include <cstdio>
 #include <deque>
 
 #include <boost/asio/error.hpp>
@@ -7,19 +8,27 @@
 #include <boost/asio/post.hpp>
 
 #include "experiment/node/embedded_strand.hpp"
+#include "experiment/node/start_up.hpp"
 #include "experiment/readers/parameters.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "net/tcp/node.hpp"
 #include "support/place.hpp"
 
 namespace parley::runtime::detail {
 namespace {
 
+std::uint64_t embedded_t(const tcp::Cluster& cluster) {
+  const nlohmann::json t = cluster.parameters.value("t", nlohmann::json(0));
+  return faults::Place(t, cluster.file, "/parameters/t").whole(0, UINT32_MAX);
+}
+
 // As a trace names it.
-nlohmann::json embedded_experiment(const tcp::Cluster& cluster) {
+nlohmann::json embedded_experiment(const cli::ProtocolModule& protocol, const tcp::Cluster& cluster) {
   nlohmann::json document{{"protocol", cluster.protocol}, {"n", cluster.node_count}};
-  document["t"] = cluster.parameters.value("t", nlohmann::json(0));
+  document["t"] = embedded_t(cluster);
   document["parameters"] = cluster.parameters;
   document["parameters"].erase("t");
+  cli::guard_folders(protocol, document["n"], document["t"], document["parameters"]);
   if (cluster.beyond_resilience) document["beyond_resilience"] = true;
   document["deploy"] = {{"tick_ms", cluster.tick.count()}, {"embedded", true}};
   return document;
@@ -32,12 +41,11 @@ ErasedConfig embedded_config(const cli::ProtocolModule& protocol, const tcp::Clu
        {std::pair{"/topology", !cluster.topology.is_null()}, std::pair{"/faults", !cluster.faults.is_null()},
         std::pair{"/network", !cluster.network.is_null()}, std::pair{"/groups", cluster.has_groups()}})
     if (is_given) throw InputError(cluster.file, member, "only `parley node` supports this member");
-  const nlohmann::json document = embedded_experiment(cluster);
+  const nlohmann::json document = embedded_experiment(protocol, cluster);
   const auto read = [&](const cli::ParameterType& type, void* config) {
     cli::parameters_detail::read_object({document["parameters"], cluster.file, "/parameters"}, type, config, true);
   };
-  const std::uint64_t t = faults::Place(document["t"], cluster.file, "/parameters/t").whole(0, UINT32_MAX);
-  ErasedConfig config = protocol.configure({static_cast<std::uint32_t>(cluster.node_count), t, Topology(), read});
+  ErasedConfig config = protocol.configure({document["n"], document["t"], Topology(), read});
   if (const auto problem = Erased::validate(config);
       problem && !(problem->beyond_resilience && cluster.beyond_resilience))
     throw InputError(cluster.file, problem->parameter == "n" ? "/nodes" : "/parameters/" + problem->parameter,
@@ -101,13 +109,14 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
     const tcp::Cluster cluster = tcp::read_cluster(options_.cluster);
     const tcp::Identity identity = tcp::Identity::load(options_.key);
     self = {cluster.index_of(identity.public_key())};
+    ErasedConfig config = embedded_config(protocol, cluster);
     tcp::NodeOptions own;
     own.data_folder = options_.folder;
     if (options_.transport) own.transport = std::make_shared<AlwaysStopped>(std::move(options_.transport));
     own.storage = std::move(options_.storage);
     own.trace_file = options_.trace;
     own.trace_detail = world::TraceDetail::kTerse;
-    own.experiment = embedded_experiment(cluster);
+    own.experiment = embedded_experiment(protocol, cluster);
     own.traces_stop = true;
     own.tunes_allocator = false;
     tcp::Node<Erased>::Callbacks callbacks;
@@ -116,12 +125,16 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
     callbacks.on_failure = [this](const std::string&) {
       post([](Core& core) { core.end(make_error_code(boost::system::errc::io_error)); });
     };
-    node_.emplace(tcp::EventLoop(strand_), embedded_config(protocol, cluster), cluster, identity, self.value,
-                  std::move(own), std::move(callbacks));
+    const auto start = std::make_shared<cli::StartUp>(cluster, self.value, protocol.table->facts, own.experiment,
+                                                      cli::NodeFiles{options_.key, options_.folder, {options_.trace}});
+    cli::StartUp::attach(start, callbacks, [](const Erased::Timer& timer) { return to_text(timer); });
+    const std::string confirmation = cli::confirmation_in(options_.folder);
+    watch_.emplace(cluster, self.value, cli::unsafe_settings(cluster, &config),
+                   confirmation.empty() ? "" : cli::shell_line({"touch", std::filesystem::absolute(confirmation)}));
+    node_.emplace(tcp::EventLoop(strand_), std::move(config), cluster, identity, self.value, std::move(own),
+                  std::move(callbacks));
     node_->listen();
-    post([](Core& core) {
-      if (core.node_) core.node_->start();
-    });
+    post([warning = start->warning()](Core& core) { core.begin(warning); });
   }
 
   // At once, so that a new node finds the folder, the port and the storage free, and all that this one has written.
@@ -188,6 +201,7 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
   void end(boost::system::error_code why) {
     if (!node_) return;
     count(nullptr);
+    next_look_.reset();
     node_.reset();
     work_.reset();
     ending_ = why;
@@ -199,6 +213,29 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
   ProcessId self;
 
  private:
+  void begin(const std::string& warning) {
+    if (!node_) return;
+    if (!warning.empty()) tell({tcp::EventLevel::kWarning, "read_only_keys", {{"do", warning}}});
+    for (const tcp::NodeEvent& event : watch_->opened(node_->metrics().opening)) tell(event);
+    node_->start();
+    next_look_.emplace(tcp::EventLoop(strand_), [this] { look(); });
+    look();
+  }
+
+  void look() {
+    next_look_->set(tcp::Clock::now() + cli::NodeWatch::kPause);
+    for (const tcp::NodeEvent& event : watch_->look(node_->metrics())) tell(event);
+  }
+
+  void tell(const tcp::NodeEvent& told) const {
+    const Event event{static_cast<Event::Level>(told.level), told.name,
+                      tcp::event_text(self.value, told.name, told.fields)};
+    if (options_.on_event) return options_.on_event(event);
+    if (event.level == Event::Level::kInfo) return;
+    const std::string level = event.level == Event::Level::kError ? "error" : "warning";
+    std::fputs(("parley: " + level + " " + event.text + "\n").c_str(), stderr);
+  }
+
   std::size_t capacity() const { return std::max<std::size_t>(options_.max_outputs, 1); }
   boost::system::error_code failure() const {
     return ending_ == boost::asio::error::eof ? boost::system::error_code() : ending_;
@@ -249,8 +286,14 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
   boost::system::error_code ending_;
   bool is_stopping_ = false;
   bool will_serve_ = false;
+  std::optional<cli::NodeWatch> watch_;
+  std::optional<tcp::Alarm> next_look_;
   std::optional<tcp::Node<Erased>> node_;  // none once it has ended
 };
+
+template <int kBoostVersion>
+void ParleyWasBuiltWithAnotherBoostThan<kBoostVersion>::check() {}
+template struct ParleyWasBuiltWithAnotherBoostThan<BOOST_VERSION>;
 
 EmbeddedNode::EmbeddedNode(const boost::asio::any_io_executor& executor, const cli::ProtocolModule& protocol,
                            NodeOptions options)

@@ -3,16 +3,28 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <memory>
+#include <string>
 
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/system/error_code.hpp>
+#include <boost/version.hpp>
 
 #include "experiment/modules/module.hpp"
 #include "net/runtime/storage.hpp"
 #include "net/runtime/transport.hpp"
 
 namespace parley::runtime {
+
+// What an operator should know, as `parley node` logs it (docs/operations/monitoring.md).
+struct Event {
+  enum class Level : std::uint8_t { kInfo, kWarning, kError };
+
+  Level level = Level::kInfo;
+  std::string name;  // such as peer_down
+  std::string text;  // one line, with the node's id, the name and the details
+};
 
 struct NodeOptions {
   std::filesystem::path cluster;              // the file that all nodes share, with the parameters (docs/deploy.md)
@@ -24,6 +36,8 @@ struct NodeOptions {
   // With so many outputs unread, the node takes no requests and no messages.
   std::size_t max_outputs = 1024;
   std::chrono::milliseconds stop_limit{2000};  // for the disk, and again for the transport
+  // Called on the executor. Empty: warnings and errors go to standard error.
+  std::function<void(const Event&)> on_event = {};
 };
 
 struct NodeCounters {
@@ -35,6 +49,13 @@ struct NodeCounters {
 };
 
 namespace detail {
+
+// Asio's objects pass between a program and the library, and differ between releases of Boost. The library defines
+// this only for its own release, so the linker refuses a program with another, and says why by this name.
+template <int kBoostVersion>
+struct ParleyWasBuiltWithAnotherBoostThan {
+  static void check();
+};
 
 // An asynchronous operation. It completes exactly once.
 class Operation {

@@ -1,23 +1,20 @@
 #include "experiment/node/first_start.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <fcntl.h>
-#include <fmt/format.h>
+#include <format>
 #include <fstream>
 #include <set>
+#include <sodium.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/result.hpp"
-#include "net/cluster/shell_words.hpp"
 #include "net/tcp/file.hpp"
 #include "net/tcp/identity.hpp"
-#include "net/tcp/random_seed.hpp"
-#include "protocols/consensus/raft/folder.hpp"
+#include "net/tcp/noise_primitives.hpp"
 #include "support/error.hpp"
-#include "support/streams.hpp"
 
 namespace parley::cli {
 namespace {
@@ -26,11 +23,11 @@ constexpr std::string_view kUnusedMark = ".unused";
 constexpr std::string_view kUsedMark = ".used";
 
 std::filesystem::path mark_beside(const std::filesystem::path& key, std::string_view kind) {
-  return key.parent_path() / fmt::format(".{}{}", key.filename().string(), kind);
+  return key.parent_path() / std::format(".{}{}", key.filename().string(), kind);
 }
 
-std::filesystem::path usual_key(const NodeOptions& options, std::uint32_t id) {
-  return weakly_canonical(options.cluster).parent_path() / "keys" / fmt::format("{}.key", id);
+std::filesystem::path usual_key(const tcp::Cluster& cluster, std::uint32_t id) {
+  return std::filesystem::weakly_canonical(cluster.file).parent_path() / "keys" / std::format("{}.key", id);
 }
 
 // It names the file itself by what no copy keeps. Empty if there is no such file, or it has no time of birth.
@@ -38,7 +35,7 @@ std::string expected_mark(const std::filesystem::path& mark, const tcp::VerifyKe
   struct statx status {};
   if (::statx(AT_FDCWD, mark.c_str(), AT_SYMLINK_NOFOLLOW, STATX_BASIC_STATS | STATX_BTIME, &status) != 0) return {};
   if ((status.stx_mask & STATX_BTIME) == 0 || !S_ISREG(status.stx_mode) || status.stx_nlink != 1) return {};
-  return fmt::format("parley-unused-key-1 {} {} {}.{:09}", tcp::to_text(key), status.stx_ino, status.stx_btime.tv_sec,
+  return std::format("parley-unused-key-1 {} {} {}.{:09}", tcp::to_text(key), status.stx_ino, status.stx_btime.tv_sec,
                      status.stx_btime.tv_nsec);
 }
 
@@ -50,7 +47,7 @@ bool is_genuine_mark(const std::filesystem::path& mark, const tcp::VerifyKey& ke
 // One new key proves nothing, as it may replace one that was lost with its disk. All must have been made together.
 bool was_created_in(const std::filesystem::path& keys, const tcp::Cluster& cluster) {
   for (std::uint32_t id = 0; id < cluster.node_count; ++id) {
-    const std::filesystem::path key = keys / fmt::format("{}.key", id);
+    const std::filesystem::path key = keys / std::format("{}.key", id);
     if (!is_genuine_mark(mark_beside(key, kUnusedMark), cluster.keys[id]) &&  // first, as that server may be starting
         !is_genuine_mark(mark_beside(key, kUsedMark), cluster.keys[id]))
       return false;
@@ -60,7 +57,14 @@ bool was_created_in(const std::filesystem::path& keys, const tcp::Cluster& clust
 
 // Above the folder of keys, for when that is read-only. It voids all marks in that folder.
 std::filesystem::path start_note_of(const std::filesystem::path& key, const tcp::Cluster& cluster) {
-  return key.parent_path().parent_path() / fmt::format(".started-{:.16}", digest_of({tcp::to_text(cluster.keys[0])}));
+  const std::string first_key = tcp::to_text(cluster.keys[0]);
+  const std::string text = std::format("{}:{}", first_key.size(), first_key);
+  std::array<unsigned char, 16> digest{};
+  tcp::initialise_crypto();
+  crypto_generichash(digest.data(), digest.size(), raw(as_bytes(text).data()), text.size(), nullptr, 0);
+  std::array<char, 33> hex{};
+  sodium_bin2hex(hex.data(), hex.size(), digest.data(), digest.size());
+  return key.parent_path().parent_path() / std::format(".started-{:.16}", hex.data());
 }
 
 bool proves_first_start(const std::filesystem::path& key, const tcp::Cluster& cluster, std::uint32_t id) {
@@ -81,10 +85,6 @@ bool use_up(const std::filesystem::path& file) {
   return ::unlink(file.c_str()) == 0 && tcp::sync_parent(file.string());
 }
 
-std::filesystem::path confirmation_in(const std::filesystem::path& folder, std::uint32_t id) {
-  return folder / fmt::format("data-{}", id) / "first-start";
-}
-
 bool use_up_mark(const std::filesystem::path& key) {
   const std::string used = mark_beside(key, kUsedMark);
   return ::rename(mark_beside(key, kUnusedMark).c_str(), used.c_str()) == 0 && tcp::sync_parent(used);
@@ -92,20 +92,21 @@ bool use_up_mark(const std::filesystem::path& key) {
 
 bool has_log_beside(const std::filesystem::path& file) {
   std::error_code unreadable;
-  return std::filesystem::exists(file.parent_path() / "wal.log", unreadable);
+  return !file.empty() && std::filesystem::exists(file.parent_path() / "wal.log", unreadable);
 }
 
 // A server must not run while its mark could count later, when the folder is writable again. One that has a log has
 // already done so, and is only warned.
-void void_read_only_mark(const std::filesystem::path& key, const tcp::Cluster& cluster, bool has_log) {
+std::string void_read_only_mark(const std::filesystem::path& key, const tcp::Cluster& cluster, bool has_log) {
   const std::string note = start_note_of(key, cluster);
-  if (tcp::File(::open(note.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644)).is_open() && tcp::sync_parent(note)) return;
-  const std::string text = fmt::format(
+  if (tcp::File(::open(note.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644)).is_open() && tcp::sync_parent(note))
+    return {};
+  std::string text = std::format(
       "cannot record the server's start in {0} or above it, so a new disk could found a second cluster: delete "
       "{0}/.*.unused",
       key.parent_path().string());
   if (!has_log) throw EnvironmentError(text);
-  complain("warning: " + text);
+  return text;
 }
 
 }  // namespace
@@ -120,34 +121,39 @@ void mark_key_unused(const std::filesystem::path& key, const tcp::VerifyKey& pub
   if (text.empty() || !file.write_at(0, std::as_bytes(std::span(text)))) ::unlink(mark.c_str());
 }
 
+std::filesystem::path mark_of_use(const std::filesystem::path& key, const tcp::VerifyKey& public_key) {
+  const std::filesystem::path mark = mark_beside(weakly_canonical(key), kUsedMark);
+  return is_genuine_mark(mark, public_key) ? mark : std::filesystem::path();
+}
+
+std::filesystem::path confirmation_in(const std::filesystem::path& log_folder) {
+  return log_folder.empty() ? log_folder : log_folder / "first-start";
+}
+
 void confirm_first_start(const std::filesystem::path& folder, std::uint32_t server) {
-  const std::filesystem::path file = confirmation_in(folder, server);
+  const std::filesystem::path file = confirmation_in(folder / std::format("data-{}", server));
   if (!has_log_beside(file))
     throw InputError(file.parent_path().string(), "",
-                     fmt::format("expected the log of server {}: start it first, and give its --out", server));
-  write_text(file, "");
+                     std::format("expected the log of server {}: start it first, and give its --out", server));
+  if (!std::ofstream(file))
+    throw EnvironmentError("cannot write " + file.string() + ": check that its folder is writable and has room");
 }
 
-std::string founding_command(const NodeOptions& options) {
-  return shell_line({"parley", "member", "found", std::to_string(options.id), "--cluster",
-                     std::filesystem::absolute(options.cluster).string(), "--out",
-                     std::filesystem::absolute(options.folder).string()});
-}
-
-FirstStart::FirstStart(const Experiment& experiment, const tcp::Cluster& cluster, const NodeOptions& options,
-                       std::uint32_t id)
-    : usual_key_(usual_key(options, id)),
-      own_key_(weakly_canonical(options.key)),
-      confirmation_(confirmation_in(options.folder, id)),
-      is_guarded_(id < cluster.node_count &&
-                  experiment.document.value("/parameters/guard_folders"_json_pointer, nlohmann::json()) == true),
-      is_confirmed_(options.reports_start) {                  // to a parent, which has made the folders itself
+FirstStart::FirstStart(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key,
+                       const std::filesystem::path& log_folder)
+    : usual_key_(usual_key(cluster, id)),
+      own_key_(weakly_canonical(key)),
+      confirmation_(confirmation_in(log_folder)),
+      has_unused_key_(id < cluster.node_count && proves_first_start(usual_key_, cluster, id)) {
   if (!has_log_beside(confirmation_)) use_up(confirmation_);  // it was about a log that is lost
-  if (id >= cluster.node_count || !experiment.document.contains("/parameters/guard_folders"_json_pointer)) return;
+}
+
+std::string FirstStart::void_read_only_marks(const tcp::Cluster& cluster, std::uint32_t id) const {
+  std::string warning;
   for (const std::filesystem::path& key : std::set{usual_key_, own_key_})
     if (proves_first_start(key, cluster, id) && ::eaccess(key.parent_path().c_str(), W_OK) != 0)
-      void_read_only_mark(key, cluster, has_log_beside(confirmation_));
-  has_unused_key_ = is_guarded_ && proves_first_start(usual_key_, cluster, id);
+      warning = void_read_only_mark(key, cluster, has_log_beside(confirmation_));
+  return warning;
 }
 
 bool FirstStart::is_confirmed() {
@@ -155,13 +161,6 @@ bool FirstStart::is_confirmed() {
   use_up_mark(own_key_);  // it may lie beside another copy of the cluster file
   if (use_up(confirmation_)) is_confirmed_ = true;
   return is_confirmed_;
-}
-
-// Not from --seed, which must not repeat a folder's id.
-std::vector<std::uint64_t> FirstStart::choices() {
-  const bool is_new = is_confirmed();
-  if (!is_guarded_) return {};
-  return {raft::choice_of_folder(tcp::random_seed(), is_new)};
 }
 
 }  // namespace parley::cli

@@ -6,9 +6,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
-#include <vector>
 
-#include "experiment/modules/protocol_entry.hpp"
 #include "net/tcp/cluster.hpp"
 
 namespace parley::cli {
@@ -16,29 +14,32 @@ namespace parley::cli {
 // Leaves a mark beside a key that was just generated, unless a process has started from that folder. A copy of the
 // mark is void, as the original may have been used.
 void mark_key_unused(const std::filesystem::path& key, const tcp::VerifyKey& public_key);
+// The mark that shows that a process has started with that key; empty if there is none.
+std::filesystem::path mark_of_use(const std::filesystem::path& key, const tcp::VerifyKey& public_key);
 
-// The operator's word, for the server that runs in `folder`. Throws InputError and EnvironmentError.
+// The operator's word is this file, beside the server's log.
+std::filesystem::path confirmation_in(const std::filesystem::path& log_folder);
+// Gives it for the server whose --out is `folder`. Throws InputError and EnvironmentError.
 void confirm_first_start(const std::filesystem::path& folder, std::uint32_t server);
-// The shell command that calls it.
-std::string founding_command(const NodeOptions& options);
 
 class FirstStart {
  public:
-  // Before the log of process `id` is opened. `options` are those of the first of its group.
-  FirstStart(const Experiment& experiment, const tcp::Cluster& cluster, const NodeOptions& options, std::uint32_t id);
+  // Before the log of process `id` is opened. `log_folder` is empty if that is in a storage.
+  FirstStart(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key,
+             const std::filesystem::path& log_folder);
 
-  bool is_guarded() const { return is_guarded_; }
+  // For a server that may found a cluster. Returns a warning or nothing. Throws EnvironmentError.
+  std::string void_read_only_marks(const tcp::Cluster& cluster, std::uint32_t id) const;
+  // From a parent that has made the folders itself.
+  void confirm() { is_confirmed_ = true; }
   // Uses up the evidence.
   bool is_confirmed();
-  // The same, as the choices of the process's first step; none if it does not guard its folder.
-  std::vector<std::uint64_t> choices();
 
  private:
   std::filesystem::path usual_key_;
   std::filesystem::path own_key_;
-  std::filesystem::path confirmation_;
-  bool is_guarded_;
-  bool is_confirmed_;
+  std::filesystem::path confirmation_;  // empty: none is possible
+  bool is_confirmed_ = false;
   bool has_unused_key_ = false;
 };
 

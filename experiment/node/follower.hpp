@@ -23,7 +23,7 @@ class Follower {
   void take_over(typename tcp::Node<M>::Callbacks& callbacks) {
     callbacks.is_held = [](const TimerType<M>&) { return true; };
     callbacks.may_fire = [](const TimerType<M>&) { return true; };
-    callbacks.first_choices = [] { return std::vector<std::uint64_t>(); };
+    callbacks.first_choices = [](const tcp::LogOpening&) { return std::vector<std::uint64_t>(); };
     callbacks.on_arrival = [this](world::MessageKey key, typename M::Message message) {
       if (key.sequence < arrival_key_.sequence) return;  // a copy of an earlier one
       arrival_key_ = key;

@@ -9,29 +9,24 @@
 
 #include "experiment/engines/instance.hpp"
 #include "experiment/modules/protocol_entry.hpp"
-#include "experiment/node/first_start.hpp"
 #include "experiment/node/follower.hpp"
 #include "experiment/node/node_group.hpp"
 #include "experiment/node/request_taker.hpp"
+#include "experiment/node/start_up.hpp"
 #include "net/tcp/node.hpp"
-#include "protocols/consensus/raft/folder.hpp"
 #include "protocols/core/problems/log_output.hpp"
 #include "support/environment.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 
 namespace node_detail {
 
-// By name, since the protocol may be erased.
+// Timers are known by name, since the protocol may be erased. Empty for one of a fault strategy.
 template <Process P>
-bool is_timer_named(const typename faults::Mixed<P>::Timer& timer, std::string_view name) {
+std::string text_of_timer(const typename faults::Mixed<P>::Timer& timer) {
   const auto* own = std::get_if<faults::FaceTimer<P>>(&timer);
-  return own != nullptr && to_text(own->timer).starts_with(name);
-}
-
-template <Process P>
-bool is_confirmation(const typename faults::Mixed<P>::Timer& timer) {
-  return is_timer_named<P>(timer, names::type_name<raft::FirstStartConfirmed>());
+  return own != nullptr ? to_text(own->timer) : "";
 }
 
 template <Process P>
@@ -100,7 +95,7 @@ NodeControls make_node(const faults::MixedConfig<P>& config, const NodeOptions& 
         if (!follower) node->begin();
       },
       [node](std::string_view name, std::vector<std::uint64_t> choices) {
-        const auto matches = [name](const auto& timer) { return is_timer_named<P>(timer, name); };
+        const auto matches = [name](const auto& timer) { return text_of_timer<P>(timer).starts_with(name); };
         return node->fire_matching(matches, std::move(choices));
       }};
 }
@@ -127,11 +122,10 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
     };
     callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
     callbacks.on_notice = setup.on_notice;
-    const auto first_start = std::make_shared<FirstStart>(experiment, setup.cluster, options, setup.id);
-    callbacks.first_choices = [first_start] { return first_start->choices(); };
-    callbacks.may_fire = [first_start](const typename M::Timer& timer) {
-      return !first_start->is_guarded() || !node_detail::is_confirmation<P>(timer) || first_start->is_confirmed();
-    };
+    const auto start = std::make_shared<StartUp>(setup.cluster, setup.id, facts_of<P>(config.honest),
+                                                 experiment.document, files_of_node(options, setup.id));
+    if (!start->warning().empty()) complain("warning: " + start->warning());
+    StartUp::attach(start, callbacks, &node_detail::text_of_timer<P>);
     return node_detail::make_node<P>(config, options, setup, std::move(callbacks));
   });
 }

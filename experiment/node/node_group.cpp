@@ -52,7 +52,7 @@ std::optional<tcp::CatchUp> begin_catch_up(const tcp::Cluster& cluster, const No
   tcp::StakeQuorum quorum = tcp::stake_quorum_of(cluster);
   if (quorum.weights.empty()) quorum = {std::vector<std::uint64_t>(cluster.node_count, 1), tcp::quorum_of(cluster)};
   const std::filesystem::path mark = options.folder / fmt::format("data-{}", options.id) / "catching-up";
-  if (has_empty_log(options)) {
+  if (const tcp::LogOpening log = node.metrics().opening; log.is_empty || log.is_copy) {
     write_text(mark, "");
     if (!tcp::sync_parent(mark.string())) throw EnvironmentError("cannot sync " + mark.string());
   }

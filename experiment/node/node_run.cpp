@@ -11,14 +11,13 @@
 #include <nlohmann/json.hpp>
 
 #include "experiment/node/cluster_rules.hpp"
-#include "experiment/node/first_start.hpp"
 #include "experiment/node/tick_zero.hpp"
 #include "experiment/result.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "net/http/http_server.hpp"
 #include "net/tcp/clock_watch.hpp"
 #include "net/tcp/metrics_text.hpp"
 #include "net/tcp/verifier.hpp"
-#include "net/tcp/wal_format.hpp"
 #include "support/environment.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
@@ -99,10 +98,12 @@ std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations,
 
 }  // namespace
 
-bool has_empty_log(const NodeOptions& options) {
-  std::error_code none;  // the protocol persists nothing
-  const std::filesystem::path log = options.folder / fmt::format("data-{}", options.id) / "wal.log";
-  return std::filesystem::file_size(log, none) == tcp::kWalHeaderSize;
+NodeFiles files_of_node(const NodeOptions& options, std::uint32_t id) {
+  const auto own = [&](std::string_view ending) { return options.folder / fmt::format("node-{}.{}", id, ending); };
+  return {id == options.id ? options.key : options.key.parent_path() / fmt::format("{}.key", id),
+          options.folder / fmt::format("data-{}", id),
+          {own("trace.jsonl"), own("result")},
+          options.reports_start};
 }
 
 tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSet& correct, std::uint32_t processes,
@@ -159,7 +160,8 @@ void NodeRun::end_at(const world::FailedStep& failed) {
   if (tally_) {
     tally_->add(std::exchange(acts_, {}));
     tally_->add(failed);
-    tally_->write(to_json(seen_));  // asking for the metrics would read the state
+    // Asking for the metrics would read the state.
+    tally_->write(to_json(watch_ ? watch_->seen() : tcp::NodeMetrics()));
   }
   fmt::print(stderr, "parley: the handler {}\n", failed.what);
   std::fflush(stdout);
@@ -182,42 +184,23 @@ void NodeRun::print_if_awaited(std::size_t kind, const std::string& text) {
 
 void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetrics()> metrics) {
   metrics_ = std::move(metrics);
-  addresses_ = cluster.addresses;
   if (options_.reports_start) tally_.emplace(options_.folder, options_.id);
   serve_metrics(cluster);
-  log_.write(
-      tcp::EventLevel::kInfo, "started",
-      {{"cluster", cluster.id},
-       {"protocol", cluster.protocol},
-       {"address", options_.id < cluster.node_count ? tcp::to_text(cluster.addresses[options_.id]) : "a client"}});
-  for (const std::string& setting : tcp::unsafe_overrides(cluster))
-    log_.write(tcp::EventLevel::kWarning, "unsafe_override",
-               {{"setting", setting}, {"do", "remove it from the cluster file: it voids the protocol's guarantees"}});
-  if (has_empty_log(options_))
-    log_.write(tcp::EventLevel::kWarning, "empty_log",
-               {{"do",
-                 "no action is needed for a new process; any other has lost its promises, which only some protocols "
-                 "tolerate: docs/deploy.md, A lost log"}});
+  watch_.emplace(cluster, options_.id, tcp::unsafe_overrides(cluster),
+                 shell_line({"parley", "member", "found", std::to_string(options_.id), "--cluster",
+                             absolute(options_.cluster).string(), "--out", absolute(options_.folder).string()}));
+  for (const tcp::NodeEvent& event : watch_->opened(metrics_().opening)) log_.write(event);
 }
 
 void NodeRun::look() {
-  constexpr std::chrono::milliseconds kPause{500};
   const auto now = std::chrono::steady_clock::now();
   if (!metrics_ || now < next_look_) return;
-  next_look_ = now + kPause;
-  tcp::NodeMetrics metrics = metrics_();
-  for (tcp::NodeEvent& event : tcp::events_between(seen_, metrics, options_.id)) {
-    const std::size_t peer = event.fields.value("peer", addresses_.size());
-    if (event.name == "peer_down" && peer < addresses_.size() && !addresses_[peer].host.empty())
-      event.fields["address"] = tcp::to_text(addresses_[peer]);
-    if (event.name == "not_founded") event.fields["command"] = founding_command(options_);
-    log_.write(event);
-  }
+  next_look_ = now + NodeWatch::kPause;
+  for (const tcp::NodeEvent& event : watch_->look(metrics_())) log_.write(event);
   if (options_.status) {
-    say("status {}\n", status_line(metrics, operations_, requests_));
+    say("status {}\n", status_line(watch_->seen(), operations_, requests_));
     flush_output();
   }
-  seen_ = std::move(metrics);
 }
 
 // For the launcher: "started" once the first step is made and durable, and "connected" once all servers have a link,

@@ -13,6 +13,7 @@
 
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/node/node_tally.hpp"
+#include "experiment/node/start_up.hpp"
 #include "net/sim/operation_clock.hpp"
 #include "net/tcp/alarm.hpp"
 #include "net/tcp/cluster.hpp"
@@ -25,6 +26,9 @@ class HttpServer;
 }
 
 namespace parley::cli {
+
+// Of process `id`, which is in the group that `options` begin.
+NodeFiles files_of_node(const NodeOptions& options, std::uint32_t id);
 
 // What the transport, the log and the trace of a node need to be told. `correct` are those of the `processes`.
 tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSet& correct, std::uint32_t processes,
@@ -88,15 +92,11 @@ class NodeRun {
   EventLog log_;
   std::set<std::size_t> unprinted_;
   std::function<tcp::NodeMetrics()> metrics_;
-  std::vector<tcp::Address> addresses_;  // of the peers, for the log
-  tcp::NodeMetrics seen_;                // when the log was last written
+  std::optional<NodeWatch> watch_;  // with `metrics_`
   std::chrono::steady_clock::time_point next_look_ = begin_;
   std::string failure_;
   std::optional<std::chrono::steady_clock::time_point> started_;
   bool is_connected_ = false;
 };
-
-// Whether that is so because the process is new, only people know.
-bool has_empty_log(const NodeOptions& options);
 
 }  // namespace parley::cli

@@ -208,7 +208,8 @@ class FirstStarts(StoreTest):
         store.put("k", "kept")
         store.run(*commands[0]).check_returncode()  # too late to be used up
         store.lose_disks(1)
-        (store.folder / "0/data-0/wal.log").unlink()
+        for name in ("wal.log", "wal.synced"):
+            (store.folder / "0/data-0" / name).unlink()
         self.assertEqual(store.run(*commands[1]).returncode, 2)
         store.start(0, 1)
         store.wait_for_doubt(0)

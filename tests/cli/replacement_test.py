@@ -227,11 +227,14 @@ class OperatorMistakes(ClusterTest):
         store.start(follower)
         store.wait_for_catch_up(follower, 30)
 
-    def test_a_server_whose_write_a_backup_lost_stops_serving(self):
+    def test_a_server_whose_write_a_rollback_lost_stops_serving(self):
+        """The original files come back, as with the snapshot of a disk, so nothing shows that they are old."""
         store, witness, restored, outdated = self.running_store()
         store.kill(restored)
-        backup = shutil.copytree(store.folder / str(restored), store.folder / "backup")
+        backup = (store.folder / str(restored)).rename(store.folder / "backup")
+        shutil.copytree(backup, store.folder / str(restored))
         store.start(restored)
+        wait_until(lambda: store.ask(restored, "GET", "/readyz")[0] == 200, "the admission")
         store.kill(outdated)
         for value in range(5):  # a single one could survive in the gateway's queue for a server that is down
             store.put("k1", str(value))
@@ -265,6 +268,7 @@ class OperatorMistakes(ClusterTest):
             store.wipe(server)
         store.start(*servers)
         self.expect_the_gateway_to_refuse(store)
+        (store.folder / f"{store.gateway}/accept-loss").touch()
         store.start(store.gateway)
         self.assertIsNone(store.get("k1"))
 
