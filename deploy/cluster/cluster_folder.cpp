@@ -30,14 +30,16 @@ std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16
   boost::asio::io_context io;
   std::vector<std::uint16_t> ports;
   for (std::size_t index = 0; index < count; ++index) {
-    Tcp::acceptor holder(io);
-    tcp::open_listener(holder, {address, static_cast<std::uint16_t>(first == 0 ? 0 : first + index)});
-    ports.push_back(holder.local_endpoint().port());
+    tcp::Acceptor holder(io);
+    holder.open({address, static_cast<std::uint16_t>(first == 0 ? 0 : first + index)});
+    ports.push_back(holder.endpoint().port());
     // Closing a connection first leaves the port in TIME_WAIT. For a minute the kernel then gives it to nobody who asks
     // for any port, while a listener that names it, with SO_REUSEADDR, gets it.
     Tcp::socket caller(io);
-    caller.connect(holder.local_endpoint());
-    holder.accept().close();
+    caller.connect(holder.endpoint());
+    holder.start([&](Tcp::socket) { return holder.close(), tcp::Duration::zero(); });
+    io.restart();
+    io.run();
   }
   return ports;
 }
@@ -88,6 +90,24 @@ std::vector<std::uint32_t> client_groups(const tcp::Cluster& cluster, std::uint3
   return groups;
 }
 
+// All of a cluster file that the experiment alone decides.
+void describe_cluster(const Experiment& experiment, tcp::Cluster& cluster) {
+  if (experiment.deploy.shape) check_shape(experiment);
+  cluster.protocol = experiment.protocol;
+  cluster.parameters = experiment.parameters().json();
+  cluster.parameters["t"] = experiment.t;
+  cluster.beyond_resilience = experiment.beyond_resilience;
+  cluster.topology = experiment.network.topology.is_complete() ? nlohmann::json() : topology_as_list(experiment);
+  cluster.faults = experiment.document.value("faults", nlohmann::json());
+  cluster.network = {};
+  if (experiment.deploy.shape) cluster.network = experiment.document.value("network", nlohmann::json::object());
+  cluster.tick = std::chrono::milliseconds(experiment.deploy.tick_ms);
+  cluster.node_count = experiment.n;
+  cluster.kernels = {};
+  if (const auto deploy = experiment.place().find("deploy"); deploy && deploy->has("kernels"))
+    cluster.kernels = tcp::read_kernel_settings(deploy->require("kernels"));
+}
+
 }  // namespace
 
 void retire_cluster_folder(const std::filesystem::path& folder, const std::filesystem::path& out) {
@@ -106,24 +126,13 @@ void retire_cluster_folder(const std::filesystem::path& folder, const std::files
 tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t processes,
                                  const std::vector<tcp::Address>& addresses, const std::filesystem::path& folder,
                                  std::uint64_t seed, std::uint32_t generators) {
-  if (experiment.deploy.shape) check_shape(experiment);
-  make_anew(folder);
   tcp::Cluster cluster;
+  describe_cluster(experiment, cluster);
+  make_anew(folder);
   cluster.file = (folder / "cluster.json").string();
   cluster.id = new_name(experiment, seed);
-  cluster.protocol = experiment.protocol;
-  cluster.parameters = experiment.parameters().json();
-  cluster.parameters["t"] = experiment.t;
-  cluster.beyond_resilience = experiment.beyond_resilience;
-  if (!experiment.network.topology.is_complete()) cluster.topology = topology_as_list(experiment);
-  if (experiment.document.contains("faults")) cluster.faults = experiment.document["faults"];
-  if (experiment.deploy.shape) cluster.network = experiment.document.value("network", nlohmann::json::object());
-  cluster.tick = std::chrono::milliseconds(experiment.deploy.tick_ms);
-  cluster.node_count = experiment.n;
   cluster.groups = process_groups(experiment);
   cluster.client_groups = client_groups(cluster, processes - experiment.n, generators);
-  if (const auto deploy = experiment.place().find("deploy"); deploy && deploy->has("kernels"))
-    cluster.kernels = tcp::read_kernel_settings(deploy->require("kernels"));
   for (std::uint32_t id = 0; id < processes; ++id) {
     const tcp::Identity identity = tcp::Identity::generate();
     identity.save((folder / "keys" / fmt::format("{}.key", id)).string(), generators == 0);
@@ -132,7 +141,39 @@ tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t pro
   }
   if (uses_coin(cluster.protocol))
     cluster.coin = tcp::deal_coin(cluster, coin_scheme(honest_config<Erased>(experiment)));
-  write_text(cluster.file, tcp::to_json(cluster).dump(2) + "\n");
+  write_atomically(cluster.file, tcp::to_json(cluster).dump(2) + "\n", generators == 0);
+  return cluster;
+}
+
+bool holds_store(const std::filesystem::path& folder) {
+  std::error_code missing;
+  return std::ranges::any_of(std::filesystem::directory_iterator(folder, missing), [](const auto& entry) {
+    return entry.path().filename().string().starts_with("data-");
+  });
+}
+
+// The ports of the last time may be taken by now.
+tcp::Cluster reopen_cluster_folder(const Experiment& experiment, const std::vector<tcp::Address>& addresses,
+                                   const std::filesystem::path& folder) {
+  tcp::Cluster cluster = tcp::read_cluster((folder / "cluster.json").string());
+  const auto terms_of = [](const tcp::Cluster& some) {
+    nlohmann::json terms = some.parameters;
+    terms.erase("guard_folders");
+    terms.update({{"protocol", some.protocol}, {"n", some.node_count}});
+    return terms;
+  };
+  const nlohmann::json stored = terms_of(cluster);
+  describe_cluster(experiment, cluster);
+  const nlohmann::json wanted = terms_of(cluster);
+  for (const nlohmann::json& terms : {nlohmann::json{{"protocol", {}}}, stored, wanted})
+    for (const auto& [name, ignored] : terms.items())
+      if (const auto had = stored.value(name, nlohmann::json()); had != wanted.value(name, nlohmann::json()))
+        throw InputError(folder.string(), "",
+                         fmt::format("it holds a store whose {} is {}; expected the same experiment and options, or "
+                                     "another folder for a new store (--out)",
+                                     name, had.is_null() ? "not set" : had.dump()));
+  std::ranges::copy(addresses, cluster.addresses.begin());
+  write_atomically(cluster.file, tcp::to_json(cluster).dump(2) + "\n", true);
   return cluster;
 }
 

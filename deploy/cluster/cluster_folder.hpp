@@ -23,6 +23,12 @@ tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t pro
                                  const std::vector<tcp::Address>& addresses, const std::filesystem::path& folder,
                                  std::uint64_t seed, std::uint32_t generators = 0);
 
+// Whether some process has kept a log there.
+bool holds_store(const std::filesystem::path& folder);
+// The same cluster at new addresses, with its keys and logs. Throws InputError if the experiment is another store's.
+tcp::Cluster reopen_cluster_folder(const Experiment& experiment, const std::vector<tcp::Address>& addresses,
+                                   const std::filesystem::path& folder);
+
 // The first of `total` things that falls to generator `index` of `generators`; `total` for the one after the last.
 constexpr std::uint32_t first_of_generator(std::uint32_t total, std::uint32_t index, std::uint32_t generators) {
   return static_cast<std::uint32_t>(std::uint64_t{total} * index / generators);

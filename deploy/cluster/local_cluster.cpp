@@ -18,6 +18,7 @@
 #include "experiment/node/tick_zero.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
+#include "support/privacy.hpp"
 
 namespace parley::cli {
 
@@ -40,11 +41,14 @@ LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes
       kill_armed_(experiment.deploy.kills.size(), true) {
   if (!options_.clients && !process_groups(experiment).empty())
     experiment.place().require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
+  support::keep_outputs_private();  // all that follows comes from the nodes' traces
   raise_open_file_limit();
   if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
-  const tcp::Cluster cluster = options_.share
-                                   ? tcp::read_cluster((folder_ / "cluster.json").string())
-                                   : make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
+  const tcp::Cluster cluster = [&] {
+    if (options_.share) return tcp::read_cluster((folder_ / "cluster.json").string());
+    if (options_.reopens) return reopen_cluster_folder(experiment_, addresses(), folder_);
+    return make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
+  }();
   for (std::uint32_t id = 1; id < processes; ++id) processes_[id].is_hosted = id < cluster.group_end(id - 1);
 }
 

@@ -52,6 +52,7 @@ struct LocalClusterOptions {
   // This host's processes, of a cluster on several. The folder has the cluster file and their keys already.
   std::optional<ProcessSet> share;
   bool serves = false;   // without an end, so its nodes keep no digests of their logs
+  bool reopens = false;  // the folder holds the cluster already, with its logs
   bool follows = false;  // its nodes step only on cues
   std::string offer;     // of which its nodes take their shares (experiment/node/offer.hpp); empty: none
 };

@@ -9,14 +9,18 @@
 #include <boost/asio/post.hpp>
 
 #include "deploy/cluster/cluster_experiment.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/cluster/judge.hpp"
 #include "deploy/cluster/run_cluster.hpp"
 #include "experiment/command/experiment_of_command.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
 #include "experiment/node/cluster_rules.hpp"
 #include "experiment/node/link_shape.hpp"
+#include "experiment/node/start_up.hpp"
 #include "net/store/fenced_session.hpp"
 #include "support/error.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 namespace {
@@ -114,17 +118,27 @@ void StoreCluster::use_cluster(const Command& command) {
 void StoreCluster::start_cluster(const Command& command) {
   experiment_ = as_store(experiment_of(command), command.store, command.settings);
   const ProtocolEntry& entry = find_protocol(*experiment_);
+  folder_ = command.out / command.verb;
+  const bool reopens = is_gateway_ && holds_store(folder_);
+  if (reopens) {
+    if (traces_)
+      throw InputError(folder_.string(), "",
+                       "it holds a store, but --traces checks a run from its beginning; choose another folder (--out)");
+    nlohmann::json document = experiment_->document;  // since the last time, folders may have been lost or restored
+    guard_folders(loaded_module(entry.name), experiment_->n, experiment_->t, document["parameters"]);
+    experiment_ = parse_experiment(std::move(document), experiment_->file);
+  }
   entry.validate(*experiment_);
   refuse_missing_links(entry, *experiment_);
-  folder_ = command.out / command.verb;
   seed_ = command.seed.value_or(experiment_->seed.value_or(1));
   LocalClusterOptions options;
   options.clients = false;
   options.trace = traces_;
   options.serves = true;
+  options.reopens = reopens;
   local_ = std::make_unique<LocalCluster>(*experiment_, entry.processes(*experiment_), folder_, seed_, options);
   cluster_ = tcp::read_cluster((folder_ / "cluster.json").string());
-  // What these sessions keep need not outlast the program, and to wait for a disk would be charged to the servers.
+  // A session can do without its earlier log, and to wait for a disk would be charged to the servers.
   if (!traces_) memory_.emplace();
 }
 
@@ -138,6 +152,11 @@ void StoreCluster::open_sessions(const Command& command) {
                      fmt::format("expected clients from process {} on, {} of them; there are processes {} to {}", first,
                                  std::max(count, 1U), servers, size - 1));
   const ProtocolEntry& entry = find_protocol(*experiment_);
+  loss_.emplace(folder_);
+  if (is_gateway_) {
+    loss_->require_none();
+    pool_.require_all();
+  }
   // A closed loop states its own limit.
   if (is_gateway_ || command.store.rate > 0) pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
   const auto shared_cluster = std::make_shared<const tcp::Cluster>(cluster_);
@@ -162,10 +181,24 @@ void StoreCluster::open_sessions(const Command& command) {
     options.seed = seed_ == 0 ? 0 : std::max<std::uint64_t>(1, Rng::stream(seed_, id).next());
     options.trace = traces_;
     shape_links(cluster_, *experiment_, options);
-    pool_.add(store::fenced([&](store::Session::Callbacks callbacks) {
-      return entry.open_session(io_, *experiment_, options, std::move(callbacks));
-    }));
+    pool_.add(store::fenced(
+        [&](store::Session::Callbacks callbacks) {
+          return entry.open_session(io_, *experiment_, options, std::move(callbacks));
+        },
+        [this](const std::string& loss, bool is_opening) { return accepts_loss(loss, is_opening); }));
   }
+}
+
+// Other verbs serve nobody, so they go on. They keep the news for a gateway that shares their folder.
+bool StoreCluster::accepts_loss(const std::string& loss, bool is_opening) {
+  const bool is_accepted = is_opening && (!is_gateway_ || loss_->is_accepted());
+  if (is_accepted && !std::exchange(has_warned_of_loss_, true)) complain("warning: " + loss);
+  if (is_accepted && is_gateway_) return true;
+  if (!std::exchange(has_met_loss_, true)) {
+    if (is_gateway_) loss_->settle();  // the consent was for an earlier loss
+    loss_->record(loss);
+  }
+  return is_accepted;
 }
 
 std::size_t StoreCluster::text_bytes() const {
@@ -184,7 +217,11 @@ void StoreCluster::run(double seconds, std::function<void()> on_end) {
     watch(seconds);
     io_.run();
   };
-  if (!local_) return serve();
+  if (!local_) {
+    serve();
+    if (is_gateway_ && has_met_loss_) failure_ += loss_->advice();
+    return;
+  }
   finished_ = carry_out_run(*local_, *experiment_, stop_, {}, [&](LifeCycle& life) {
     serve();
     if (!traces_ || !failure_.empty()) return;
@@ -262,6 +299,7 @@ void StoreCluster::watch(double seconds) {
     if (local_) watch_servers();
     watch_answers();
     if (!local_) watch_identity();
+    if (is_gateway_ && pool_.metrics().open == pool_.size()) loss_->settle();
     const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;
     if (stop_.load() || !failure_.empty() || (seconds > 0 && used.count() >= seconds)) return end();
     watch(seconds);

@@ -13,6 +13,7 @@
 #include <boost/asio/steady_timer.hpp>
 
 #include "deploy/cluster/local_cluster.hpp"
+#include "deploy/store/known_loss.hpp"
 #include "experiment/command/command.hpp"
 #include "net/store/session_pool.hpp"
 #include "net/tcp/cluster.hpp"
@@ -81,6 +82,7 @@ class StoreCluster {
   void use_cluster(const Command& command);
   void start_cluster(const Command& command);
   void open_sessions(const Command& command);
+  bool accepts_loss(const std::string& loss, bool is_opening);
   void watch_opening(std::size_t open, std::chrono::steady_clock::time_point since);
   void stop_transports(std::chrono::milliseconds limit);
   void watch(double seconds);
@@ -101,6 +103,9 @@ class StoreCluster {
   std::optional<Experiment> experiment_;  // in place: the local cluster refers to it
   tcp::Cluster cluster_;
   std::filesystem::path folder_;
+  std::optional<KnownLoss> loss_;  // with `folder_`
+  bool has_met_loss_ = false;
+  bool has_warned_of_loss_ = false;
   std::list<PathLock> keys_;  // of the clients that run here
   std::uint64_t seed_ = 1;
   bool traces_ = false;

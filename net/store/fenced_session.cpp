@@ -4,15 +4,15 @@
 
 #include "net/tcp/random_seed.hpp"
 #include "protocols/consensus/session_fence.hpp"
-#include "support/streams.hpp"
 
 namespace parley::store {
 namespace {
 
 class FencedSession final : public Session {
  public:
-  FencedSession(const SessionPool::Open& open, Callbacks callbacks)
+  FencedSession(const SessionPool::Open& open, Callbacks callbacks, OnLoss on_loss)
       : callbacks_(std::move(callbacks)),
+        on_loss_(std::move(on_loss)),
         inner_(open({.on_ready = [this] { send_fence(); },
                      .on_answer = [this](const Answer& answer) { on_answer(answer); },
                      .on_failure = callbacks_.on_failure})) {}
@@ -38,8 +38,8 @@ class FencedSession final : public Session {
       const std::string loss = "the cluster has lost " + std::to_string(count) +
                                " of this client's answered requests: it was founded anew or restored from a backup "
                                "(docs/operations/lost_folders.md)";
-      if (is_open_) return callbacks_.on_failure(loss + "; repair it, or start again to accept its present data");
-      cli::complain("warning: " + loss);
+      const bool is_accepted = on_loss_ && on_loss_(loss, !is_open_);
+      if (is_open_ || !is_accepted) return callbacks_.on_failure(loss);
     }
     if (!is_open_) {
       is_open_ = answer.text == token_;
@@ -51,6 +51,7 @@ class FencedSession final : public Session {
   }
 
   Callbacks callbacks_;
+  OnLoss on_loss_;
   std::string token_;
   bool is_open_ = false;
   std::unique_ptr<Session> inner_;
@@ -58,9 +59,9 @@ class FencedSession final : public Session {
 
 }  // namespace
 
-SessionPool::Open fenced(SessionPool::Open open) {
-  return [open = std::move(open)](Session::Callbacks callbacks) {
-    return std::make_unique<FencedSession>(open, std::move(callbacks));
+SessionPool::Open fenced(SessionPool::Open open, OnLoss on_loss) {
+  return [open = std::move(open), on_loss = std::move(on_loss)](Session::Callbacks callbacks) {
+    return std::make_unique<FencedSession>(open, std::move(callbacks), on_loss);
   };
 }
 

@@ -18,7 +18,10 @@ void SessionPool::add(const Open& open) {
   Session::Callbacks callbacks;
   callbacks.on_ready = [this, index] { on_ready(index); };
   callbacks.on_answer = [this, index](const Answer& answer) { on_answer(index, answer); };
-  callbacks.on_failure = [this](const std::string& why) { on_failure_(why); };
+  callbacks.on_failure = [this](const std::string& why) {
+    has_failed_ = true;
+    on_failure_(why);
+  };
   slots_.push_back({open(std::move(callbacks)), true, {}});
 }
 
@@ -40,6 +43,7 @@ SessionPool::Ticket SessionPool::submit(Request request, Done done) {
 
 // A session that refuses has something under way from before a restart, and says when it is over.
 void SessionPool::dispatch() {
+  if (requires_all_ && (has_failed_ || open_ < slots_.size())) return;
   while (!queue_.empty() && !free_.empty() && !stopping_) {
     const double now = pool_seconds();
     if (!admission_.admit(now, under_way_)) return;
@@ -67,7 +71,7 @@ void SessionPool::on_answer(std::size_t index, const Answer& answer) {
   if (over.ticket != 0) admission_.on_answer(slot.asked, pool_seconds(), under_way_--);
   unanswered_ = 0;
   set_free(index);
-  if (!over.done) return;
+  if (!over.done || (requires_all_ && has_failed_)) return;
   ++answered_;
   over.done(answer);
 }

@@ -48,6 +48,8 @@ class SessionPool {
   // REQUIRES: not started.
   void add(const Open& open);
   void admit_by(const AdmissionLimit& limit) { admission_ = limit; }
+  // Nothing is asked until all sessions are open, or after one has failed: any of them may know of a loss.
+  void require_all() { requires_all_ = true; }
   void start();
 
   // `done` is called once, unless the request is given up before, and never within this call.
@@ -89,6 +91,8 @@ class SessionPool {
   std::size_t under_way_ = 0;
   Ticket last_ = 0;
   std::size_t open_ = 0;
+  bool requires_all_ = false;
+  bool has_failed_ = false;
   bool stopping_ = false;
   std::uint64_t answered_ = 0;
   std::uint64_t given_up_ = 0;

@@ -6,6 +6,7 @@
 #include "experiment/node/cluster_rules.hpp"
 #include "net/store/http_gateway.hpp"
 #include "net/store/line_server.hpp"
+#include "net/tcp/listen.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/verbs.hpp"
 
@@ -29,6 +30,13 @@ store::GatewayOptions read_access(const StoreCommand& command) {
   return options;
 }
 
+void require_token_beyond_loopback(const std::string& option, const std::string& address) {
+  if (!address.empty() && !tcp::is_loopback(tcp::parse_address(address, option, "")))
+    throw InputError("command line", option,
+                     "expected a loopback address, or --token-file: whoever reaches " + address +
+                         " could read and write the store");
+}
+
 }  // namespace
 
 VerbOutcome serve_store(const VerbCall& call) {
@@ -36,6 +44,10 @@ VerbOutcome serve_store(const VerbCall& call) {
   if (command.http.empty() && command.lines.empty())
     throw InputError("command line", "gateway", "expected --http HOST:PORT, --lines HOST:PORT or both");
   store::GatewayOptions options = read_access(command.store);
+  if (options.token.empty()) {
+    require_token_beyond_loopback("--http", command.http);
+    require_token_beyond_loopback("--lines", command.lines);
+  }
   StoreCluster cluster(command, call.stop);
   options.quorum = tcp::quorum_of(cluster.cluster());
   options.stake = tcp::stake_quorum_of(cluster.cluster());
