@@ -132,7 +132,7 @@ std::vector<std::string_view> kinds_of() {
 
 // "Signed" also names every kind that is told apart by its statement (facts.hpp).
 inline bool names_kind(std::string_view name, std::string_view kind) {
-  return name == kind || (name == "Signed" && kind.starts_with("Signed_"));
+  return name == kind || name == kind.substr(0, kind.find('.')) || (name == "Signed" && kind.starts_with("Signed_"));
 }
 
 // An empty list of kinds selects every message.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <span>
+#include <string>
 #include <string_view>
 #include <type_traits>
 #include <variant>
@@ -63,6 +64,31 @@ struct SignedKind<Signed<Statement>> {
   static constexpr std::string_view kName{kText.data(), kText.size()};
 };
 
+// Types in different namespaces, and instances of a template, can share a name. Later ones are numbered: Vote, Vote.2.
+constexpr std::string distinct_kind(std::span<const std::string_view> names, std::size_t index) {
+  const auto earlier = std::ranges::count(names.first(index), names[index]);
+  std::string digits;
+  for (auto number = earlier + 1; earlier > 0 && number > 0; number /= 10)
+    digits.insert(digits.begin(), static_cast<char>('0' + number % 10));
+  return std::string(names[index]) + (digits.empty() ? "" : ".") + digits;
+}
+
+template <const auto& kShared, std::size_t kIndex>
+inline constexpr auto kDistinctText = [] {
+  std::array<char, distinct_kind(kShared, kIndex).size()> text{};
+  std::ranges::copy(distinct_kind(kShared, kIndex), text.begin());
+  return text;
+}();
+
+template <const auto& kShared, std::size_t... Index>
+constexpr auto distinct_kinds(std::index_sequence<Index...>) {
+  if constexpr (((std::ranges::count(kShared, kShared[Index]) == 1) && ...)) {
+    return kShared;
+  } else {
+    return std::array{std::string_view(kDistinctText<kShared, Index>.data(), kDistinctText<kShared, Index>.size())...};
+  }
+}
+
 template <class Message>
 struct Kinds {
   static constexpr std::array<std::string_view, 1> kNames{names::type_name<Message>()};
@@ -70,8 +96,9 @@ struct Kinds {
 template <class... Alternative>
 struct Kinds<std::variant<Alternative...>> {
   static constexpr bool kCollide = (int{walk_detail::kIsSigned<Alternative>} + ...) > 1;
-  static constexpr std::array<std::string_view, sizeof...(Alternative)> kNames{
+  static constexpr std::array<std::string_view, sizeof...(Alternative)> kShared{
       (kCollide ? SignedKind<Alternative>::kName : names::type_name<Alternative>())...};
+  static constexpr auto kNames = distinct_kinds<kShared>(std::index_sequence_for<Alternative...>{});
 };
 
 template <class P>

@@ -330,10 +330,12 @@ class SchemaReader {
   void read_facts() {
     const auto messages = schema_.slots[value_slot::kMessage]->parts;
     const bool collide = std::ranges::count(messages, Kind::kSigned, &Type::kind) > 1;  // as in facts.hpp
-    for (const Type* message : messages)
-      schema_.message_kinds.push_back(collide && message->kind == Kind::kSigned
-                                          ? keep(fmt::format("Signed_{}", message->statement))
-                                          : message->name);
+    std::vector<std::string_view> names;
+    for (const Type* message : messages) {
+      const bool is_prefixed = collide && message->kind == Kind::kSigned;
+      names.push_back(is_prefixed ? keep(fmt::format("Signed_{}", message->statement)) : message->name);
+      schema_.message_kinds.push_back(keep(facts_detail::distinct_kind(names, names.size() - 1)));
+    }
     if (const auto listed = root_.find("ignores_sender")) {
       schema_.ignores_sender.resize(messages.size());
       for (const Place& index : listed->elements()) schema_.ignores_sender[index.whole(0, messages.size() - 1)] = true;

@@ -136,6 +136,16 @@ TEST(Craft, LiesMostAboutTheFirstMessagesOfAKind) {
   EXPECT_EQ(chances, (std::vector<std::uint32_t>{8, 4, 8, 2, 2, 1}));
 }
 
+template <int kPhase>
+struct Phase {};
+
+TEST(MessageKinds, TypesOfOneNameAreNumbered) {
+  using Phases = std::variant<Phase<1>, Ballot, Phase<2>, Phase<3>>;
+  EXPECT_EQ(kinds_of<Phases>(), (std::vector<std::string_view>{"Phase", "Ballot", "Phase.2", "Phase.3"}));
+  EXPECT_TRUE(selects_kind({"Phase"}, "Phase.2")) << "the type's name selects all of them";
+  EXPECT_FALSE(selects_kind({"Phase.2"}, "Phase"));
+}
+
 TEST(MessageKinds, SeveralSignedAlternativesAreToldApart) {
   EXPECT_EQ(kinds_of<Message>(), (std::vector<std::string_view>{"Signed_Ballot", "Signed_Report", "Unused"}));
   EXPECT_TRUE(selects_kind({"Signed"}, "Signed_Report")) << "the released name selects all of them";
