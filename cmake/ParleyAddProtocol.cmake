@@ -6,7 +6,8 @@
 #   NAME::runtime the same with Parley::runtime, for a program that runs a node
 #   NAME_module   NAME.so, for `parley VERB --source NAME.so`; OPTIMIZE adds the specialised hot loops
 #   NAME_probe    NAME.probe.so, with which `attack` measures coverage; only with GCC, and not with NO_PROBE
-#   NAME_proto    a shared library of the .proto and .pb.cc files among SOURCES, if there are any
+#   NAME_proto    a shared library of the .proto and .pb.cc files among SOURCES and of the static LIBRARIES that use
+#                 Protobuf, if there are any
 # and, for each file in TESTS, a program that links RapidCheck and is registered with CTest.
 function(parley_add_protocol name)
   cmake_parse_arguments(PARSE_ARGV 1 ARG "OPTIMIZE;NO_PROBE" "HEADER;MODEL_MAP;REFINEMENT" "SOURCES;LIBRARIES;TESTS")
@@ -33,23 +34,16 @@ function(parley_add_protocol name)
   add_library(${name}::runtime ALIAS ${runtime})
   target_include_directories(${name} ${scope} ${CMAKE_CURRENT_SOURCE_DIR})
   target_include_directories(${runtime} ${scope} ${CMAKE_CURRENT_SOURCE_DIR})
+  _parley_archives_with_protobuf(archives ${ARG_LIBRARIES})
+  if(schemas OR archives)
+    _parley_proto(${name}_proto "${schemas}" "${archives}")
+    list(PREPEND ARG_LIBRARIES ${name}_proto)
+  endif()
   target_link_libraries(${name} ${scope} Parley::parley ${ARG_LIBRARIES})
   target_link_libraries(${runtime} ${scope} Parley::runtime ${ARG_LIBRARIES})
   if(NOT DEFINED CMAKE_CXX_STANDARD)  # as --source compiles it
     target_compile_features(${name} ${scope} cxx_std_23)
     target_compile_features(${runtime} ${scope} cxx_std_23)
-  endif()
-  if(schemas)
-    # Shared, because Protobuf aborts if the module and its probe both register a file.
-    find_package(Protobuf REQUIRED)
-    add_library(${name}_proto SHARED ${schemas})
-    if(schemas MATCHES "[.]proto(;|$)")
-      protobuf_generate(TARGET ${name}_proto)
-    endif()
-    target_include_directories(${name}_proto SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
-    target_link_libraries(${name}_proto PUBLIC protobuf::libprotobuf)
-    target_link_libraries(${name} ${scope} ${name}_proto)
-    target_link_libraries(${runtime} ${scope} ${name}_proto)
   endif()
   # Keeps assert live. Whatever links the handlers inherits it, so a member under #ifndef NDEBUG has one layout.
   target_compile_options(${name} ${scope} -UNDEBUG)
@@ -75,6 +69,49 @@ function(parley_add_protocol name)
     target_link_libraries(${test} PRIVATE ${name} ${PARLEY_RAPIDCHECK_LIBRARY})
     add_test(NAME ${test} COMMAND ${test})
   endforeach()
+endfunction()
+
+# The static libraries among these targets and their dependencies that link Protobuf, and so may have generated classes.
+function(_parley_archives_with_protobuf result)
+  set(found "")
+  set(seen "")
+  set(open ${ARGN})
+  while(open)
+    list(POP_FRONT open library)
+    string(REGEX REPLACE "^[$]<LINK_ONLY:(.*)>$" "\\1" library "${library}")
+    if(NOT TARGET "${library}" OR library IN_LIST seen OR library MATCHES "^protobuf::")
+      continue()
+    endif()
+    list(APPEND seen ${library})
+    get_property(used TARGET ${library} PROPERTY INTERFACE_LINK_LIBRARIES)
+    get_property(type TARGET ${library} PROPERTY TYPE)
+    if(type STREQUAL "STATIC_LIBRARY" AND used MATCHES "(protobuf::|/|-l)(lib)?protobuf|(^|;)protobuf(;|$)")
+      list(APPEND found ${library})
+    endif()
+    list(APPEND open ${used})
+  endwhile()
+  set(${result} ${found} PARENT_SCOPE)
+endfunction()
+
+# Shared, because Protobuf aborts if the module and its probe both register a file.
+function(_parley_proto target schemas archives)
+  if(NOT TARGET protobuf::libprotobuf)
+    find_package(Protobuf CONFIG QUIET)  # unlike CMake's module, it knows of Abseil
+  endif()
+  if(NOT TARGET protobuf::libprotobuf)
+    find_package(Protobuf REQUIRED)
+  endif()
+  file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/generated/empty.cpp CONTENT "")
+  add_library(${target} SHARED ${schemas} ${CMAKE_CURRENT_BINARY_DIR}/generated/empty.cpp)
+  if(schemas MATCHES "[.]proto(;|$)")
+    protobuf_generate(TARGET ${target})
+  endif()
+  target_include_directories(${target} SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
+  foreach(archive ${archives})
+    target_link_libraries(${target} PRIVATE "$<LINK_LIBRARY:WHOLE_ARCHIVE,${archive}>")
+    set_property(TARGET ${target} PROPERTY LINK_LIBRARY_OVERRIDE_${archive} WHOLE_ARCHIVE)
+  endforeach()
+  target_link_libraries(${target} PUBLIC protobuf::libprotobuf)
 endfunction()
 
 # The module FILE.so of that kind (protocol, study or catalog), from its template and the headers that follow.

@@ -7,7 +7,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 first_release=1c24d48
-last_release=c88effd4
+last_release=cfa295cd
 
 if (($# == 0)) || [[ $1 == --all ]]; then
   since=$last_release

@@ -10,6 +10,7 @@
 #     site         builds the manual in build/site, with a counterexample for each entry of the gallery
 #     benchmarks   compiles bench/
 #     clang        runs two protocols that Clang has compiled
+#     libraries    runs the embedded example and a .proto protocol with Debian's Boost and Protobuf, and the newest
 #     newest       runs the quick tests with conda-forge's newest GCC and libraries; needs micromamba or conda
 #     sanitizers   runs the tests under the address, undefined-behaviour and thread sanitizers
 #     fuzz         runs each fuzz target under libFuzzer
@@ -72,6 +73,15 @@ step_clang() {
   tools/check_clang.sh
 }
 
+step_libraries() {
+  local conda
+  conda=$(parley_conda) || parley_fail "the step libraries needs micromamba, mamba or conda on the path"
+  rm -rf build-newest/libraries # so that the newest releases are chosen again
+  "$conda" create -q -y -p "$PWD/build-newest/libraries" -c conda-forge libboost-headers libprotobuf
+  parley_build parley
+  tools/check_libraries.sh build-newest/libraries
+}
+
 step_newest() (
   rm -rf build-newest/environment # so that the newest releases are chosen again
   parley_use_environment build-newest/environment
@@ -103,9 +113,9 @@ step_fuzz() {
   PATH=/usr/lib/llvm-22/bin:$PATH tools/sanitize.sh fuzz
 }
 
-(($# > 0)) || set -- tests lint packages archive minimal fetched site benchmarks clang newest sanitizers fuzz
+(($# > 0)) || set -- tests lint packages archive minimal fetched site benchmarks clang libraries newest sanitizers fuzz
 for name in "$@"; do
-  declare -F "step_$name" >/dev/null || parley_fail "$(echo "no step $name" && sed -n '3,15s/^# //p' tools/release.sh)"
+  declare -F "step_$name" >/dev/null || parley_fail "$(echo "no step $name" && sed -n '3,16s/^# //p' tools/release.sh)"
 done
 parley_install
 parley_configure -DPARLEY_WERROR=ON

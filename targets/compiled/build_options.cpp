@@ -1,6 +1,7 @@
 #include "targets/compiled/build_options.hpp"
 
 #include "experiment/document.hpp"
+#include "experiment/modules/tool.hpp"
 
 namespace parley::cli {
 namespace {
@@ -44,6 +45,20 @@ Dependencies read_dependencies(const std::filesystem::path& folder) {
   for (const Place& option : listed_words(root, "link_options")) found.link_flags.push_back(option.text());
   for (const Place& library : listed_words(root, "libraries")) add_library(library, folder, found);
   return found;
+}
+
+std::vector<std::filesystem::path> library_files_of(const Dependencies& dependencies, const std::string& compiler) {
+  std::vector<std::filesystem::path> files = dependencies.library_files;
+  for (const std::string& name : dependencies.library_names) {
+    const std::string archive = "lib" + name + ".a";  // a shared library is read anew by every run
+    const std::string found = tool_output({compiler, "-print-file-name=" + archive}, "cannot find " + name);
+    files.emplace_back(found.substr(0, found.find('\n')));
+    files.push_back(std::filesystem::path("/usr/local/lib") / archive);  // which only the linker searches
+    for (const std::string& flag : dependencies.link_flags)
+      if (flag.starts_with("-L")) files.push_back(std::filesystem::path(flag.substr(2)) / archive);
+  }
+  std::erase_if(files, [](const std::filesystem::path& file) { return !is_regular_file(file); });
+  return files;
 }
 
 }  // namespace parley::cli

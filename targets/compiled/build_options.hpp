@@ -23,4 +23,7 @@ struct Dependencies {
 // None if the folder has no parley_build.json. Throws InputError.
 Dependencies read_dependencies(const std::filesystem::path& folder);
 
+// The library files, and the static libraries that the names may stand for.
+std::vector<std::filesystem::path> library_files_of(const Dependencies& dependencies, const std::string& compiler);
+
 }  // namespace parley::cli

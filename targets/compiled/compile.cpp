@@ -110,18 +110,9 @@ class ModuleBuild {
 
  private:
   Words dependency_digests() const {
-    std::vector<fs::path> files = dependencies_.library_files;
-    for (const std::string& name : dependencies_.library_names) {
-      const std::string archive = "lib" + name + ".a";  // a shared library is read anew by every run
-      const std::string found = tool_output({compiler_.front(), "-print-file-name=" + archive}, "cannot find " + name);
-      files.emplace_back(found.substr(0, found.find('\n')));
-      files.push_back(fs::path("/usr/local/lib") / archive);  // which only the linker searches
-      for (const std::string& flag : dependencies_.link_flags)
-        if (flag.starts_with("-L")) files.push_back(fs::path(flag.substr(2)) / archive);
-    }
     Words digests;
-    for (const fs::path& file : files)
-      if (fs::is_regular_file(file)) digests.push_back(digest_of_file(file));
+    for (const fs::path& file : library_files_of(dependencies_, compiler_.front()))
+      digests.push_back(digest_of_file(file));
     return digests;
   }
 

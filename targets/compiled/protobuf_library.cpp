@@ -1,9 +1,12 @@
 #include "targets/compiled/protobuf_library.hpp"
 
 #include <algorithm>
+#include <set>
+#include <sstream>
 
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "experiment/modules/tool.hpp"
 #include "experiment/modules/toolchain.hpp"
 #include "support/document_file.hpp"
@@ -29,12 +32,11 @@ class ProtobufBuild {
       return std::ranges::count(folder_.included, header_of(schema).filename(), &Path::filename) > 0;
     };
     const bool generates = std::ranges::any_of(schemas_, is_included);
-    if (!generates && sources_.empty()) return dependencies_;
+    find_archived_schemas();
+    if (!generates && sources_.empty() && archived_.empty()) return dependencies_;
     const BuildCache cache;
     if (generates) generate(cache);
-    const auto names_protobuf = [](const std::string& flag) { return flag.find("protobuf") != std::string::npos; };
-    if (std::ranges::none_of(dependencies_.link_flags, names_protobuf))
-      dependencies_.link_flags.emplace_back("-lprotobuf");
+    add_protobuf();
     for (const auto* inputs : {&folder_.schemas, &folder_.generated_sources})  // for the module's digest
       dependencies_.library_files.insert(dependencies_.library_files.end(), inputs->begin(), inputs->end());
     const Path library = compile(cache);
@@ -43,6 +45,43 @@ class ProtobufBuild {
   }
 
  private:
+  static bool is_protobuf(const Path& flag) {
+    return flag.native().starts_with("-lprotobuf") || flag.filename().native().starts_with("libprotobuf");
+  }
+
+  // protoc defines a descriptor table for each .proto file, in the object that has its classes.
+  void find_archived_schemas() {
+    for (const Path& file : library_files_of(dependencies_, compiler_command().front())) {
+      if (file.extension() != ".a" || is_protobuf(file)) continue;
+      std::istringstream symbols(run_until_stopped({"nm", "-g", "--defined-only", "-P", file}, nullptr).output);
+      for (std::string line; std::getline(symbols, line);) {
+        if (!line.starts_with("descriptor_table_")) continue;
+        archived_.insert("-Wl,--undefined=" + line.substr(0, line.find(' ')));
+        archives_.insert(file);
+      }
+    }
+  }
+
+  // Generated code also needs the libraries that Protobuf does, such as Abseil. It is the Protobuf that the user names,
+  // or else that of protoc.
+  void add_protobuf() {
+    std::string search = "PKG_CONFIG_PATH=";
+    for (const std::string& flag : dependencies_.link_flags) {
+      if (flag.starts_with("-L")) search += flag.substr(2) + "/pkgconfig:";
+      if (flag.starts_with('/') && is_protobuf(flag)) search += Path(flag).parent_path().string() + "/pkgconfig:";
+    }
+    search += program_on_path("protoc").parent_path().string() + "/../lib/pkgconfig:" + variable_or("PKG_CONFIG_PATH");
+    const bool is_named = std::ranges::any_of(dependencies_.link_flags, is_protobuf);
+    const ToolRun found = run_until_stopped({"env", search, "pkg-config", "--cflags", "--libs", "protobuf"}, nullptr);
+    std::istringstream words(found.status == 0 ? found.output : "-lprotobuf");  // enough before release 22
+    for (std::string word; words >> word;) {
+      const bool compiles = word.starts_with("-I") || word.starts_with("-D");
+      if (is_named && is_protobuf(word)) continue;
+      (compiles ? dependencies_.compile_flags : dependencies_.link_flags).push_back(word);
+      if (word.starts_with("-L")) dependencies_.link_flags.push_back("-Wl,-rpath," + word.substr(2));
+    }
+  }
+
   Path header_of(const Path& schema) const {
     return schema.lexically_relative(folder_.root).replace_extension(".pb.h");
   }
@@ -87,9 +126,12 @@ class ProtobufBuild {
     Command link = compiler;
     link.emplace_back("-shared");
     for (const Path& source : sources_) link.push_back(object_of(source, flags, toolchain, cache));
+    link.append_range(archived_);
     // Protobuf itself may be a static library, of which the process must have one copy.
     link.insert(link.end(), dependencies_.link_flags.begin(), dependencies_.link_flags.end());
-    const std::string name = digest_of(link) + ".so";
+    Command inputs = link;
+    for (const Path& archive : archives_) inputs.push_back(digest_of_file(archive));
+    const std::string name = digest_of(inputs) + ".so";
     if (!exists(cache.entry(name))) {
       link.insert(link.end(), {"-o", cache.draft(name)});
       run_tools({link}, folder_.root.string() + ": the Protobuf code does not link");
@@ -115,7 +157,9 @@ class ProtobufBuild {
   const SourceFolder& folder_;
   Dependencies dependencies_;
   std::vector<Path> sources_;
-  std::vector<Path> schemas_;  // that have no header yet
+  std::vector<Path> schemas_;       // that have no header yet
+  std::set<Path> archives_;         // static libraries with generated classes
+  std::set<std::string> archived_;  // the linker's flags that take those classes from them
 };
 
 }  // namespace

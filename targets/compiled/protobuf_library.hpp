@@ -7,8 +7,8 @@
 
 namespace parley::cli {
 
-// Adds that library, if the folder has generated sources or includes the header of one of its .proto files. Runs protoc
-// for the headers that are missing. Throws EnvironmentError.
+// Adds that library, if the folder has generated sources, includes the header of one of its .proto files, or names a
+// static library with generated classes. Runs protoc for the headers that are missing. Throws EnvironmentError.
 Dependencies with_protobuf_library(const SourceFolder& folder, Dependencies dependencies);
 
 }  // namespace parley::cli

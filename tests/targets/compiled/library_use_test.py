@@ -1,8 +1,11 @@
 """C++ as its users write it: calls of the system, Protobuf, and mistakes. Usage: library_use_test.py PARLEY [CLASS]"""
 
+import json
 import shutil
+import socket
 import subprocess
 import sys
+import tarfile
 import tempfile
 import unittest
 from pathlib import Path
@@ -80,6 +83,29 @@ class Protobuf(Case):
             self.parley(1, f"{verb} --threads 1 --set parameters/trusts_round=true", "Envelope{round: ", "Value{text: ")
         self.parley(1, "test out/attack-counterexample.scenario --source wire", "integrity is violated")
         self.parley(0, "up wire --set deploy/seconds=1")
+
+    def test_a_log_of_release_0_8_opens_and_then_survives_a_changed_schema(self):
+        with tarfile.open(DATA.parents[1] / "compat/data/0.8.0/protobuf.tar.xz") as archive:
+            archive.extractall(self.folder)
+        cluster = json.loads((self.folder / "cluster.json").read_text())
+        with socket.create_server(("127.0.0.1", 0)) as free:
+            cluster["nodes"][0]["address"] = f"127.0.0.1:{free.getsockname()[1]}"
+        (self.folder / "cluster.json").write_text(json.dumps(cluster))
+        node = "node --source visits --cluster cluster.json --id 0 --out run --seconds 1"
+        self.parley(0, node, "output 2")
+        schema = self.folder / "visits/visits.proto"
+        schema.write_text(schema.read_text().replace("uint64 starts = 1;", "uint64 limit = 2; uint64 starts = 1; string note = 3;"))
+        self.parley(0, node, "output 3")
+
+    def test_generated_classes_may_lie_in_a_static_library(self):
+        shutil.copytree(DATA / "wire", self.folder / "wire")
+        library = self.folder / "library"
+        library.mkdir()
+        (self.folder / "wire/wire.proto").rename(library / "wire.proto")
+        build = "protoc --cpp_out=. wire.proto && c++ -c -fPIC wire.pb.cc && ar rcs libwire.a wire.pb.o"
+        subprocess.run(build, shell=True, cwd=library, check=True)
+        (self.folder / "wire/parley_build.json").write_text('{"includes": ["../library"], "libraries": ["../library/libwire.a"]}')
+        self.parley(1, "attack wire --threads 1 --budget 3000 --set parameters/trusts_round=true", "Envelope{round: ")
 
 
 class Mistakes(Case):
