@@ -9,7 +9,7 @@ target_link_libraries(program_for_tests INTERFACE CLI11::CLI11)
 target_compile_definitions(program_for_tests INTERFACE PARLEY_PROGRAM="$<TARGET_FILE:parley>")
 add_dependencies(program_for_tests parley)
 
-# As in net/wire: generated code is compiled without the project's warnings.
+# Generated code is compiled without the project's warnings.
 add_library(next_envelope STATIC)
 set(generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 file(MAKE_DIRECTORY ${generated})
@@ -124,7 +124,7 @@ find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
 set(arguments_kernels ${on_host})
 foreach(name first_steps founding hosts inventory kernels liveness overload performance rented replacement schema specs
-        stake readiness life_cycle front_page orders)
+        stake readiness life_cycle front_page orders durability real_nodes)
   parley_named_modules(modules tests/cli/${name}_test.py)
   parley_add_test(cli/${name} NEEDS parley ${PARLEY_PART_MODULES} ${modules}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>
@@ -312,6 +312,6 @@ parley_mark_tests("${long}|cli/tutorials/server|(docs|targets/compiled)/.*|examp
 # cores run alone.
 parley_schedule_tests(
   ALONE "net/store/.*" "cli/(front_page|kernels|real/findings|real/hand_over|foreign/workloads)"
-  REAL_TIME "cli/(founding|hosts|readiness|life_cycle|rented|replacement|real/figures|real/offered)"
+  REAL_TIME "cli/(durability|founding|hosts|readiness|life_cycle|rented|replacement|real/figures|real/offered)"
             "cli/foreign/(clients|real_time)" cli/tutorials/hosts
   ASLEEP "cli/(campaigns/(known|servers_real)|planted/bin_real|real_runs|server_model|store)")

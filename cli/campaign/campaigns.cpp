@@ -12,6 +12,7 @@
 #include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "explain/views/frame.hpp"
 #include "explain/views/trace_text.hpp"
 #include "support/document_file.hpp"
@@ -57,6 +58,23 @@ std::string digest_of_program(std::vector<std::string> words) {
     if (is_regular_file(file, absent) && access(file.c_str(), R_OK) == 0) word = digest_of_file(file);
   }
   return digest_of(words);
+}
+
+// What those words run besides: a program that is found on the path, shared libraries, and the modules beside a script.
+std::string digest_of_imports(const std::vector<std::string>& words) {
+  std::set<std::string> digests;
+  std::error_code absent;
+  for (const std::string& word : words) {
+    const std::filesystem::path file =
+        word.starts_with("--arg=") ? word.substr(word.find('=') + 1) : program_on_path(word).string();
+    if (!is_regular_file(file, absent) || access(file.c_str(), R_OK) != 0) continue;
+    digests.insert({digest_of_file(file), digest_of_libraries(file)});
+    if (!std::ranges::contains(std::array{".py", ".rb", ".js", ".mjs"}, file.extension())) continue;
+    for (const std::filesystem::path& other : std::filesystem::directory_iterator(absolute(file).parent_path(), absent))
+      if (other.extension() == file.extension() && is_regular_file(other, absent) && access(other.c_str(), R_OK) == 0)
+        digests.insert(digest_of_file(other));
+  }
+  return digest_of({digests.begin(), digests.end()});
 }
 
 // The folder may have moved, and examples may have gone. The next finding of such a group is saved again.
@@ -123,6 +141,9 @@ driver::Journal CommandCampaigns::open_journal(const driver::Budget& budget, Sub
       throw InputError(command_.out.string(), "", "cannot resume its campaign, because only one of the two is a sweep");
     return true;
   });
+  if (!command_.program.empty()) subject.surroundings[kLibrariesDigest] = digest_of_imports(command_.program);
+  for (const auto& [name, digest] : subject.surroundings) journal.identity.try_emplace(name, digest);
+  subject.digests.merge(subject.surroundings);
   for (const auto& [name, digest] : subject.digests)
     if (stored && journal.identity[name] != digest)
       throw InputError(path_of(subject.journal).string(), "",

@@ -12,9 +12,12 @@ namespace {
 
 using Paths = std::vector<std::filesystem::path>;
 
-bool is_unfinished(const std::filesystem::path& journal) {
+// A campaign without findings is worth keeping if it is unfinished, or took long.
+bool is_worth_keeping(const std::filesystem::path& journal) {
+  constexpr double kLongSeconds = 60;
   const nlohmann::json object = nlohmann::json::parse(std::ifstream(journal), nullptr, false);
-  return !object.contains("is_complete") || object["is_complete"] != true;
+  if (!object.contains("is_complete") || object["is_complete"] != true) return true;
+  return object.value("/total/seconds"_json_pointer, nlohmann::json(0)) > kLongSeconds;
 }
 
 // The folder may be the user's own, with other files of such plain names.
@@ -55,7 +58,7 @@ std::filesystem::path clear_earlier_campaign(const Command& command) {
                     std::back_inserter(files));
   if (exists(command.out, ignored) && is_page_of_run(command.out / "run.html"))
     files.insert(files.end(), {command.out / "run.html", command.out / "history.edn"});
-  const bool is_precious = !files.empty() || std::ranges::any_of(journals, is_unfinished);
+  const bool is_precious = !files.empty() || std::ranges::any_of(journals, is_worth_keeping);
   // Journals go first, so that none is left to name files that have gone.
   for (std::filesystem::path journal : journals) {
     files.insert(files.begin(), journal);

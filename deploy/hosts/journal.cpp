@@ -6,6 +6,8 @@
 #include "deploy/fleet/stored_result.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/libraries.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "support/json_text.hpp"
 
 namespace parley::cli::hosts {
@@ -13,7 +15,8 @@ namespace parley::cli::hosts {
 std::filesystem::path Journal::file_of(const Job& job) const {
   const std::string run = fmt::format("{} {} {} {} {}", job.folder.filename().string(), job.seed, job.seconds,
                                       job.length ? job.length->seconds : 0, job.traces);
-  return folder_ / digest_of({setting_, run, faults::write_json(job.experiment().document)});
+  return folder_ / digest_of({setting_, run, faults::write_json(with_digests_of_files(job.experiment().document)),
+                              libraries_of_protocol(job.experiment().protocol)});
 }
 
 std::optional<VerbResult> Journal::find(const Job& job) const {

@@ -15,6 +15,8 @@ class Campaigns {
     std::string title;
     std::map<std::string, std::string> digests = {};
     std::string journal = "campaign";
+    // More digests, which journals of release 0.8 and earlier lack.
+    std::map<std::string, std::string> surroundings = {};
   };
 
   Campaigns(Command command, const std::atomic<bool>& stop) : command_(std::move(command)), stop_(stop) {}

@@ -17,6 +17,7 @@
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/machine.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/ranks.hpp"
 #include "support/counted.hpp"
@@ -74,8 +75,9 @@ void add_metrics(const explore::ExploreResult& found, VerbResult& result) {
 
 // What a checkpoint must agree on: the experiment, the options that change the search, and the program.
 std::uint64_t checkpoint_key(const Experiment& experiment, const VerbOptions& verb) {
-  const std::string text = fmt::format("{} {} {} {}", experiment.document.dump(), verb.symmetry, verb.reduction,
-                                       code_identity(experiment.protocol));
+  const std::string text =
+      fmt::format("{} {} {} {}{}", with_digests_of_files(experiment.document).dump(), verb.symmetry, verb.reduction,
+                  code_identity(experiment.protocol), libraries_of_protocol(experiment.protocol));
   return explore::fingerprint_bytes(std::as_bytes(std::span(text)));
 }
 

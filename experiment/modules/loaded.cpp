@@ -10,6 +10,7 @@
 #include "experiment/modules/catalog.hpp"
 #include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/protocol_entry.hpp"
@@ -169,6 +170,11 @@ std::vector<std::string> user_module_arguments(std::string_view protocol) {
 void compare_protocols(std::vector<std::string> names) {
   const std::lock_guard lock(modules_mutex);
   compared_protocols = std::move(names);
+}
+
+std::string libraries_of_protocol(std::string_view protocol) {
+  const LoadedProtocol* loaded = find_loaded(protocol);
+  return loaded != nullptr && loaded->is_users ? digest_of_libraries(loaded->file) : "";
 }
 
 std::string code_identity(std::string_view protocol) {

@@ -39,6 +39,8 @@ void compare_protocols(std::vector<std::string> names);
 
 // Changes whenever the code that runs this protocol does.
 std::string code_identity(std::string_view protocol);
+// digest_of_libraries() of a user's module or program; empty for any other protocol.
+std::string libraries_of_protocol(std::string_view protocol);
 
 // The verbs of a module, bound to the generic engines.
 ProtocolEntry entry_of(const ProtocolModule& described);

@@ -8,6 +8,7 @@
 
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "experiment/modules/tool.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
@@ -16,12 +17,8 @@ namespace parley::cli {
 namespace {
 
 std::string identity_on_path(const std::string& program) {
-  if (program.find('/') != std::string::npos) return file_identity(program);
-  std::istringstream folders(variable_or("PATH"));
-  for (std::string folder; std::getline(folders, folder, ':');)
-    if (const auto file = std::filesystem::path(folder) / program; access(file.c_str(), X_OK) == 0)
-      return file_identity(file);
-  return {};
+  const std::filesystem::path file = program_on_path(program);
+  return file.empty() ? "" : file_identity(file);
 }
 
 // The same bounds as in cmake/Toolchain.cmake. Clang also defines __GNUC__, as 4.

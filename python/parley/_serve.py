@@ -76,8 +76,10 @@ def _describe_files(program: str, read_files: set[str]) -> dict[str, Any]:
     own = {file for file in read_files if is_users(file) and not file.endswith(".pyc")}
     own = {file for file in own if os.path.isfile(file) and os.path.getsize(file) > 0}  # none of /proc
     own |= {str(module.__file__) for module in users_modules()}
+    imported = {getattr(module, "__file__", None) or "" for module in list(sys.modules.values())}
+    installed = {file for file in imported if "-packages" + os.sep in file}
     digests = []
-    for file in filter(os.path.isfile, own | {os.path.join(kit, name) for name in os.listdir(kit)}):
+    for file in filter(os.path.isfile, own | installed | {os.path.join(kit, name) for name in os.listdir(kit)}):
         with open(file, "rb") as source:
             digests.append(hashlib.sha256(source.read()).digest())
     return {

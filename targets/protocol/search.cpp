@@ -7,7 +7,10 @@
 #include "experiment/engines/findings.hpp"
 #include "experiment/exploration/explore_plain.hpp"
 #include "experiment/exploration/faulty_sets.hpp"
+#include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/hosted.hpp"
+#include "experiment/modules/libraries.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/sweeps/run_sweep.hpp"
@@ -114,6 +117,9 @@ VerbResult attack_instance(Campaigns& campaigns, const Experiment& experiment, c
   Campaigns::Subject subject{experiment.file.filename(), {}, "campaign" + tag};
   if (campaigns.are_recorded()) subject.digests = digests_of_job(experiment);
   subject.digests["the choice of --conform or --from"] = command.conform ? "model " + command.model.string() : "";
+  if (campaigns.are_recorded()) subject.surroundings[kLibrariesDigest] = libraries_of_protocol(experiment.protocol);
+  if (command.conform && is_regular_file(command.model))
+    subject.surroundings["the model"] = digest_of_file(command.model);
   probe_of(experiment.protocol);  // building it is no part of the budget
   VerbResult result = campaigns.run(route, driver::search_budget(experiment, options, command.time_limit), subject);
   result.file = experiment.file.string();

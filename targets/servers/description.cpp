@@ -213,18 +213,6 @@ std::string outside_path(const Description& description, std::string path) {
   return path;
 }
 
-std::string find_program(const Description& description, const std::string& name) {
-  std::istringstream folders(description.environment.at("PATH") + ':' + description.upgraded_environment.at("PATH") +
-                             ":/");
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    std::string path = outside_path(description, std::filesystem::path(folder) / name);
-    if (path.starts_with('/') && access(path.c_str(), X_OK) == 0 && std::filesystem::is_regular_file(path)) return path;
-  }
-  throw InputError(description.file.string(), "",
-                   fmt::format("cannot run {}: {}", outside_path(description, name),
-                               name.starts_with('/') ? "it is no executable file" : "it is not in PATH; install it"));
-}
-
 std::string digest_of(std::istream&& input) {
   foreign::RunDigest digest;
   for (std::string block(1 << 16, '\0'); input.read(block.data(), std::ssize(block)).gcount() > 0;)
@@ -309,6 +297,18 @@ Description parse_description(const Place& document, const Place& overrides,
   if (document.has("upgrade")) read_upgrade(document, description);
   description.variants();  // so that a bad one is refused before any run
   return description;
+}
+
+std::string find_program(const Description& description, const std::string& name) {
+  std::istringstream folders(description.environment.at("PATH") + ':' + description.upgraded_environment.at("PATH") +
+                             ":/");
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    std::string path = outside_path(description, std::filesystem::path(folder) / name);
+    if (path.starts_with('/') && access(path.c_str(), X_OK) == 0 && std::filesystem::is_regular_file(path)) return path;
+  }
+  throw InputError(description.file.string(), "",
+                   fmt::format("cannot run {}: {}", outside_path(description, name),
+                               name.starts_with('/') ? "it is no executable file" : "it is not in PATH; install it"));
 }
 
 std::map<std::string, std::string> fingerprints_of(const Description& description) {

@@ -79,6 +79,8 @@ inline constexpr const char* kEnvironmentFingerprint = "the environment (PATH)";
 // `assignments` are NAME=VALUE for variables. Both throw InputError.
 Description parse_description(const faults::Place& document, const faults::Place& overrides,
                               const std::vector<std::string>& assignments);
+// Its path outside the nodes' sandbox. Throws InputError.
+std::string find_program(const Description& description, const std::string& name);
 // Digests of the description and of each program and file that its commands name. Also refuses a missing program.
 std::map<std::string, std::string> fingerprints_of(const Description& description);
 

@@ -4,6 +4,8 @@
 
 #include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
+#include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "experiment/ranks.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/document_file.hpp"
@@ -65,8 +67,24 @@ class ServersVerb {
     const servers::TestSettings& settings = testbed_.description.settings;
     programs["the choice of nodes, workload and faults"] = fmt::format(
         "{} {} {} {}", settings.to_json().dump(), testbed_.is_virtual, settings.latency.value_or(-1), kinds);
-    VerbResult result = campaign(campaigns, options, "servers", budget, {given_.description.filename(), programs});
-    return labelled(std::move(result));
+    const Campaigns::Subject subject{given_.description.filename(), programs, "campaign", surroundings()};
+    return labelled(campaign(campaigns, options, "servers", budget, subject));
+  }
+
+  // The programs that the path leads to are among the fingerprints, so the path itself may change.
+  std::map<std::string, std::string> surroundings() const {
+    const servers::Description& description = testbed_.description;
+    std::set<std::string> programs;
+    for (const auto& words : description.commands())
+      if (!words.empty()) programs.insert(servers::find_program(description, words.front()));
+    std::vector<std::string> libraries;
+    std::ranges::transform(programs, std::back_inserter(libraries), digest_of_libraries);
+    std::map<std::string, std::string> environment = description.environment;
+    environment.erase("PATH");
+    std::string settings = fmt::format("{}", environment);
+    for (const char* key : {"supervised", "max_faults", "max_fault_seconds"})
+      settings += document_.value(key, nlohmann::json()).dump();
+    return {{kLibrariesDigest, digest_of(libraries)}, {"the environment or a limit on faults", digest_of({settings})}};
   }
 
   VerbResult test() {

@@ -7,6 +7,7 @@
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/protocol_entry.hpp"
@@ -22,7 +23,7 @@ class JobDigest {
   void add(const Experiment& experiment) {
     nlohmann::json document = experiment.document;
     for (const char* remark : {"description", "$schema"}) document.erase(remark);
-    digest_named_files(document);
+    document = with_digests_of_files(document, [&](const std::string& file) { return once(file, digest_of_file); });
     experiments_.push_back(digest_of({document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)}));
     if (experiment.is_plain) return;
     const void* code = experiment.is_study ? static_cast<const void*>(find_study(experiment).name.data())
@@ -44,15 +45,6 @@ class JobDigest {
   }
 
  private:
-  // The reader has copied small files into the document, and made the paths of the others absolute.
-  void digest_named_files(nlohmann::json& value) {
-    if (!value.is_object()) return;
-    for (nlohmann::json& member : value) digest_named_files(member);
-    const auto file = value.find("file");
-    if (file != value.end() && file->is_string() && std::filesystem::is_regular_file(file->get<std::string>()))
-      *file = once(file->get<std::string>(), digest_of_file);
-  }
-
   const std::string& once(const std::string& file, std::string (*digest)(const std::filesystem::path&)) {
     std::string& known = files_[file];
     if (known.empty()) known = digest(file);

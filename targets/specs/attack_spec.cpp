@@ -5,6 +5,7 @@
 #include "checker/finite/explicit/searches.hpp"
 #include "checker/finite/symbolic/culprits.hpp"
 #include "experiment/engines/scope.hpp"
+#include "experiment/modules/build_cache.hpp"
 #include "support/text_file.hpp"
 #include "targets/search/search_route.hpp"
 #include "targets/specs/run_views.hpp"
@@ -120,7 +121,9 @@ VerbOutcome attack_spec(const VerbCall& call) {
   const Experiment none;
   const driver::Budget budget =
       driver::search_budget(none, verb_options(command, none, job.workshop.stop), command.time_limit);
-  VerbResult result = campaigns.run(route, budget, {command.files[0].filename(), {{"the specification", job.digest}}});
+  Campaigns::Subject subject{command.files[0].filename(), {{"the specification", job.digest}}};
+  subject.surroundings["a file or variable that it reads"] = digest_of({job.inputs_text()});
+  VerbResult result = campaigns.run(route, budget, subject);
   result.file = command.files[0];
   result.seed = command.seed.value_or(1);
   return {std::move(result)};

@@ -82,25 +82,13 @@ class SpecCheck {
     for (const finite::Finding& finding : job_.report.findings) tell(finding);
   }
 
-  // What the constants have read from files and the environment. A checkpoint is of no use with other inputs.
-  std::string inputs_text() {
-    const auto reads = [](const finite::ExprNode& node) {
-      return node.native != nullptr && node.native->effect == finite::Effect::kReads;
-    };
-    if (std::ranges::none_of(job_.spec.nodes, reads)) return "";
-    workshop_.with_model([](finite::Model&) {});
-    std::set<std::string> all;
-    for (const auto& [call, result] : job_.spec.surroundings.inputs)
-      all.insert(fmt::format("{} {}", finite::digest_of_value(call.back()), finite::digest_of_value(result)));
-    return fmt::to_string(fmt::join(all, "\n"));
-  }
-
   // The explorer's own rules apply to checkpoints, the disk and ranks.
   explore::Limits limits() {
     Experiment experiment;
     experiment.is_plain = true;
     experiment.document = {{"specification", job_.digest}};
-    if (const std::string inputs = inputs_text(); !inputs.empty()) experiment.document["inputs"] = digest_of({inputs});
+    if (const std::string inputs = job_.inputs_text(); !inputs.empty())
+      experiment.document["inputs"] = digest_of({inputs});
     VerbOptions options = verb_options(command_, experiment, workshop_.stop);
     options.engine = "bfs";
     if (search_ != Search::kStates) options.ranks = nullptr;

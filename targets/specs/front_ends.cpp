@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/libraries.hpp"
 #include "experiment/modules/tool.hpp"
 #include "models/finite/tla/library.hpp"
 #include "models/finite/tla/resolver.hpp"
@@ -115,10 +116,8 @@ std::string with_other_folder(std::string source_map, const std::string& from, c
 
 // It changes when the program is installed anew.
 std::string identity_of_program(const std::string& program) {
-  std::istringstream folders(program.find('/') == std::string::npos ? variable_or("PATH") : ".");
   struct stat status {};
-  for (std::string folder; std::getline(folders, folder, ':');)
-    if (stat((std::filesystem::path(folder) / program).c_str(), &status) == 0) break;
+  stat(program_on_path(program).c_str(), &status);
   return fmt::format("{} {} {}.{}", program, status.st_ino, status.st_ctim.tv_sec, status.st_ctim.tv_nsec);
 }
 

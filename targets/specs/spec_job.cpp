@@ -1,6 +1,7 @@
 #include "targets/specs/spec_job.hpp"
 
 #include <fmt/ranges.h>
+#include <set>
 
 #include "checker/finite/symbolic/culprits.hpp"
 #include "experiment/command/settle.hpp"
@@ -8,6 +9,7 @@
 #include "experiment/machine.hpp"
 #include "experiment/ranks.hpp"
 #include "explain/views/frame.hpp"
+#include "models/finite/natives.hpp"
 #include "targets/specs/loading.hpp"
 #include "targets/specs/run_views.hpp"
 
@@ -49,6 +51,18 @@ SpecJob::SpecJob(const VerbCall& call, bool is_sampling)
     }
   });
   spec.surroundings.is_muted = command.verb_has(VerbRow::kReplays);
+}
+
+std::string SpecJob::inputs_text() {
+  const auto reads = [](const finite::ExprNode& node) {
+    return node.native != nullptr && node.native->effect == finite::Effect::kReads;
+  };
+  if (std::ranges::none_of(spec.nodes, reads)) return "";
+  workshop.with_model([](finite::Model&) {});
+  std::set<std::string> all;
+  for (const auto& [call, result] : spec.surroundings.inputs)
+    all.insert(fmt::format("{} {}", finite::digest_of_value(call.back()), finite::digest_of_value(result)));
+  return fmt::to_string(fmt::join(all, "\n"));
 }
 
 VerbResult SpecJob::result_of(const std::vector<finite::Finding>& findings) const {

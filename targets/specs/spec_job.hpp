@@ -17,6 +17,8 @@ struct SpecJob {
   double seconds() const { return std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count(); }
   // With the instance and its limits, and a verdict for each finding.
   VerbResult result_of(const std::vector<finite::Finding>& findings) const;
+  // What the constants have read from files and the environment. A checkpoint is of no use with other inputs.
+  std::string inputs_text();
   // STEM.itf.json and STEM.html.
   std::vector<KeptFile> files_of(const finite::Finding& finding, const std::string& stem, VerbResult result) const;
 

@@ -56,7 +56,8 @@ TEST_F(Campaigns, PinnedParametersLeaveLinesAndKindsUnreachedAndSaySo) {
   EXPECT_EQ(result().at("undelivered_kinds"), nlohmann::json::array());
   ASSERT_EQ(attack("raft", {R"(attack/pin=["all"])", "parameters/snapshot_entries=0", "--budget", "50"}).status, 0);
   EXPECT_EQ(metric("configurations"), 1);
-  EXPECT_EQ(result().at("undelivered_kinds"), nlohmann::json::array({"InstallSnapshot", "Hello", "Audit", "Census"}));
+  EXPECT_EQ(result().at("undelivered_kinds"),
+            nlohmann::json::array({"InstallSnapshot", "Hello", "Audit", "Census", "Recall", "Recollection"}));
 }
 
 TEST_F(Campaigns, EffortGivesTheSameRunsOnAnyNumberOfThreads) {

@@ -4,6 +4,8 @@
 
 #include "experiment/engines/scope.hpp"
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/libraries.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/scenarios/engines.hpp"
 #include "experiment/scenarios/scenario_scope.hpp"
@@ -92,6 +94,7 @@ VerbOutcome attack_from_scenario(const VerbCall& call, const AttachNodes& attach
   Campaigns::Subject subject{given, digests_of_job(loaded.experiment)};
   subject.digests["the choice of --conform or --from"] =
       is_regular_file(command.from) ? digest_of_file(command.from) : given;
+  subject.surroundings[kLibrariesDigest] = libraries_of_protocol(loaded.experiment.protocol);
   VerbResult result =
       campaigns.run(route, driver::search_budget(loaded.experiment, options, command.time_limit), subject);
   result.file = loaded.experiment.file.string();

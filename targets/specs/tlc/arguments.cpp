@@ -2,11 +2,11 @@
 
 #include <charconv>
 #include <fmt/format.h>
-#include <thread>
 
 #include "experiment/glance.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
+#include "support/resources.hpp"
 
 namespace parley::cli::tlc {
 namespace {
@@ -126,8 +126,8 @@ class ArgumentReader {
       command.own<FiniteCommand>().config = with_ending(file, file.ends_with(".tla") ? ".tla" : ".cfg");
     } else if (name == "-workers") {
       const std::string count = value();
-      command.threads = count == "auto" ? std::max(1U, std::thread::hardware_concurrency())
-                                        : static_cast<unsigned>(number(count, 1, kMostThreads));
+      command.threads =
+          count == "auto" ? support::usable_cores() : static_cast<unsigned>(number(count, 1, kMostThreads));
     } else if (name == "-simulate") {
       read_simulation();
     } else if (name == "-depth") {

@@ -29,6 +29,26 @@ class Sweeps(Case):
         self.assertRegex(note, "^at every point that tested it, but where .*; a finding ended 1 other point too$")
 
 
+class Resuming(Case):
+    def test_a_changed_library_or_module_is_noticed(self):
+        self.write("main.c", "#include <unistd.h>\nint answer(void);\nint main() { return answer() + execl(\"ids.py\", \"ids\", NULL); }")
+
+        def build(answer):
+            self.write("answer.c", f"int answer(void) {{ return {answer}; }}")
+            subprocess.run(["cc", "-shared", "-fPIC", "answer.c", "-o", "libanswer.so"], cwd=self.folder, check=True)
+
+        build(1)
+        subprocess.run(["cc", "main.c", "-L.", "-lanswer", f"-Wl,-rpath,{self.folder}", "-o", "node"], cwd=self.folder, check=True)
+        (self.folder / "ids.py").chmod(0o755)
+        for program, change in (("./node", lambda: build(2)), ("ids.py", lambda: self.write("helper.py", "X = 1"))):
+            line = f"attack --bin {program} {IDS} --time-limit 0.3 --reruns 0 --budget 1"
+            self.parley(0, line)
+            self.parley(0, line + " --resume")
+            change()
+            self.parley(2, line + " --resume")
+            self.assertIn("a library that it loads is not the same", self.said)
+
+
 class Findings(Case):
     def test_a_shrunk_run_that_grew_says_why(self):
         seen = set()
