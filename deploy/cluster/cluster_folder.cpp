@@ -1,7 +1,10 @@
 #include "deploy/cluster/cluster_folder.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/file.h>
 #include <system_error>
+#include <thread>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -14,6 +17,7 @@
 #include "experiment/node/process_groups.hpp"
 #include "experiment/result.hpp"
 #include "net/tcp/coin_keys.hpp"
+#include "net/tcp/file.hpp"
 #include "net/tcp/identity.hpp"
 #include "net/tcp/listen.hpp"
 #include "net/tcp/random_seed.hpp"
@@ -108,6 +112,19 @@ void describe_cluster(const Experiment& experiment, tcp::Cluster& cluster) {
     cluster.kernels = tcp::read_kernel_settings(deploy->require("kernels"));
 }
 
+// The servers of a command that was killed take a moment to stop.
+void wait_for_logs(const std::filesystem::path& folder) {
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+    const tcp::File log(::open(entry.path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    while (log.is_open() && ::flock(log.descriptor(), LOCK_EX | LOCK_NB) != 0) {
+      if (std::chrono::steady_clock::now() > deadline)
+        throw InputError(entry.path().string(), "", "another process uses this log");
+      std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+  }
+}
+
 }  // namespace
 
 void retire_cluster_folder(const std::filesystem::path& folder, const std::filesystem::path& out) {
@@ -148,7 +165,8 @@ tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t pro
 bool holds_store(const std::filesystem::path& folder) {
   std::error_code missing;
   return std::ranges::any_of(std::filesystem::directory_iterator(folder, missing), [](const auto& entry) {
-    return entry.path().filename().string().starts_with("data-");
+    const std::string name = entry.path().filename();
+    return name.starts_with("data-") || (name.starts_with("node-") && name.ends_with(".result"));
   });
 }
 
@@ -172,6 +190,7 @@ tcp::Cluster reopen_cluster_folder(const Experiment& experiment, const std::vect
                          fmt::format("it holds a store whose {} is {}; expected the same experiment and options, or "
                                      "another folder for a new store (--out)",
                                      name, had.is_null() ? "not set" : had.dump()));
+  wait_for_logs(folder);
   std::ranges::copy(addresses, cluster.addresses.begin());
   write_atomically(cluster.file, tcp::to_json(cluster).dump(2) + "\n", true);
   return cluster;

@@ -39,7 +39,8 @@ class FencedSession final : public Session {
                                " of this client's answered requests: it was founded anew or restored from a backup "
                                "(docs/operations/lost_folders.md)";
       const bool is_accepted = on_loss_ && on_loss_(loss, !is_open_);
-      if (is_open_ || !is_accepted) return callbacks_.on_failure(loss);
+      // Another fence makes this answer durable, so that a restart does not ask for it again.
+      return is_open_ || !is_accepted ? callbacks_.on_failure(loss) : send_fence();
     }
     if (!is_open_) {
       is_open_ = answer.text == token_;

@@ -40,7 +40,7 @@ class Store(StoreCluster):
         return self.run("node", "--cluster", self.file, "--id", server, "--out", server, "--no-trace", "--quiet", "--seconds", 0.1)
 
     def refusal_of_gateway(self):
-        words = ["--cluster", self.file, "--sessions=2", "--http=127.0.0.1:0", "--out", self.gateway, "--seconds=60"]
+        words = ["--cluster", self.file, "--sessions=2", f"--http=127.0.0.1:{reserve_port()}", "--out", self.gateway, "--seconds=60"]
         done = self.run("gateway", *words)
         assert done.returncode == 2, done.stderr
         return done.stderr
@@ -90,12 +90,14 @@ class Damage(Case):
         self.assertEqual(outcomes, {"refused", "read"})
 
     def refuses_or_has_all(self, store, name, values):
-        before = {file.name: file.read_bytes() for file in store.data(0).iterdir() if file.name != "wal.synced"}
+        files = [file for file in store.data(0).iterdir() if file.name != "wal.synced"]
+        evidence = lambda: [file.read_bytes().rstrip(b"\0") for file in files]  # noqa: E731  Zeros are free room.
+        before = evidence()
         done = store.try_node(0)
         if done.returncode != 0:
             self.assertEqual(done.returncode, 2, done.stderr)
             self.assertRegex(done.stderr, r"(wal\.log|pages-\*\.dat): .*(docs/deploy\.md|start the release)", name)
-            self.assertEqual(before, {file: (store.data(0) / file).read_bytes() for file in before}, "the evidence")
+            self.assertTrue(before == evidence(), f"the refusal of {name} has changed a file")
             return "refused"
         store.start(0, store.gateway)
         self.assertEqual([key for key, value in values.items() if store.get(key) != value], [], name)
@@ -173,6 +175,8 @@ class Backups(Case):
             store.start(store.gateway)
             self.assertEqual(store.get("k"), "old")
             wait_until(lambda file=consent: not file.exists(), "the end of the consent")
+            store.kill(store.gateway)
+            store.start(store.gateway)
 
     def test_a_protocol_that_cannot_cope_refuses_a_new_disk_and_other_servers(self):
         store = self.store("raft", 5)
@@ -213,10 +217,13 @@ class LocalGateways(Case):
                 gateway = self.serve(experiment)
                 self.assertEqual([self.client.get(f"k{earlier}") for earlier in range(life)], ["kept"] * life)
                 self.client.put(f"k{life}", "kept")
-                gateway.terminate()
+                gateway.send_signal(signal.SIGKILL if life == 1 else signal.SIGTERM)
                 gateway.wait()
                 self.assertIn("whose protocol is", self.refusal("hotstuff.json"))
         self.assertIn("whose clients is 8", self.refusal("pbft.json", "--sessions=3"))
+        for data in self.folder.glob("out/gateway/data-*"):
+            shutil.rmtree(data)
+        self.assertIn("A lost log", self.refusal("pbft.json"))
 
     def test_the_store_of_release_0_8_opens(self):
         with tarfile.open(ROOT / "tests/compat/data/0.8.0/gateway.tar.xz") as archive:
@@ -228,7 +235,7 @@ class LocalGateways(Case):
             gateway.wait()
 
     def test_beyond_loopback_it_needs_a_token(self):
-        self.assertIn("--token-file", self.refusal("store.json", "--lines=0.0.0.0:0"))
+        self.assertIn("--token-file", self.refusal("store.json", f"--lines=0.0.0.0:{reserve_port()}"))
         self.assertFalse((self.folder / "out/gateway").exists())
 
 

@@ -118,10 +118,13 @@ void start_server(const Config& config, Server& server, RaftContext& context) {
     Folder folder = server.standing ? server.standing->folder : Folder{};
     folder.origin.emplace(origin_of(config, server)).servers = config.n;
     context.persist(std::move(folder));
-  } else if (has_diverged(server) || is_restoring(server)) {  // the operator rebuilds the cluster from this log
-    server.standing->folder.diverged_at.reset();
-    server.standing->folder.past.reset();
-    context.persist(server.standing->folder);
+  } else if (has_diverged(server) || is_restoring(server) || (has_identity(server) && !has_rejoined(server))) {
+    // The operator rebuilds the cluster from this log, so the log that reached the floor may be gone.
+    Folder& folder = server.standing->folder;
+    folder.diverged_at.reset();
+    folder.past.reset();
+    folder.floor = {};
+    context.persist(folder);
   }
   // The state machine begins at the last snapshot. Term 0 means that nothing ever happened here.
   if (server.term > 0) context.emit(problems::Restored{server.commit});

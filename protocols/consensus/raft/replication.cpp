@@ -44,10 +44,21 @@ std::size_t bulk_committed_after(const Config& config, const Server& server, Ind
   return bytes;
 }
 
-// `before` is the commit index before this step.
+bool has_committed_departure(const Config& config, const Server& server, Index after) {
+  for (Index index = after + 1; index <= server.commit; ++index) {
+    const std::optional<Command>& command = server.log.at(index).command;
+    const std::optional<MemberChange> change = command ? change_of(command->operation, config.n) : std::nullopt;
+    if (change && change->role == MemberRole::kNone) return true;
+  }
+  return false;
+}
+
+// `before` is the commit index before this step. Only a snapshot tells a restarted server that a removal is committed,
+// and without that a moved cluster would wait for the removed server (restoring.hpp).
 bool is_snapshot_due(const Config& config, const Server& server, Index before) {
   if (config.snapshot_entries == 0) return false;
   if (server.commit - server.snapshot >= config.snapshot_entries) return true;
+  if (config.guard_folders && server.members && has_committed_departure(config, server, before)) return true;
   return consensus::limits_bulk(config, server.machine) && bulk_committed_after(config, server, before) > 0 &&
          bulk_committed_after(config, server, server.snapshot) >= std::size_t{2} * config.checkpoint_bytes;
 }

@@ -7,6 +7,7 @@
 #include "protocols/consensus/raft/founding.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/joining.hpp"
+#include "protocols/consensus/raft/membership.hpp"
 
 namespace parley::raft {
 namespace {
@@ -70,7 +71,7 @@ void end_restoring(const Config& config, Server& server, Term term, LogPosition 
   take_part(config, server, context);
 }
 
-// A server that has diverged will not lead, so its log must not become a floor.
+// A server that has diverged will not lead, and nor will a learner, so their logs must not become a floor.
 void on_recall(const Config& config, Server& server, ProcessId from, const Recall& recall, RaftContext& context) {
   if (has_diverged(server)) return;
   std::optional<Origin> origin;
@@ -79,8 +80,10 @@ void on_recall(const Config& config, Server& server, ProcessId from, const Recal
   } else {
     origin = origin_of(config, server);
   }
-  context.send(from, Recollection{recall.folder, std::move(origin), server.term, end_of_log(server),
-                                  possible_candidates(config, server)});
+  const bool may_lead = is_voter(server, context.self()) || server.members->leaving.contains(context.self());
+  const LogPosition end = may_lead ? end_of_log(server) : LogPosition{};
+  context.send(from,
+               Recollection{recall.folder, std::move(origin), server.term, end, possible_candidates(config, server)});
 }
 
 void on_recollection(const Config& config, Server& server, ProcessId from, const Recollection& answer,

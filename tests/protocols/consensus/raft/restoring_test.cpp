@@ -20,7 +20,7 @@ class Servers {
  public:
   // Unless `tells_copies`, a copy starts as after a crash.
   Servers(std::uint32_t n, std::uint64_t seed, bool tells_copies = true)
-      : config_{.n = n, .t = 0, .keys = 99, .snapshot_entries = seed % 3, .guard_folders = true},
+      : config_{.n = n, .t = 0, .keys = 99, .snapshot_entries = seed % 3 == 0 ? 1000 : seed % 3, .guard_folders = true},
         rng_(seed),
         tells_copies_(tells_copies) {
     Durable founded;
@@ -34,6 +34,9 @@ class Servers {
   std::size_t applied() const { return applied_.size(); }
   std::uint64_t restores() const { return restores_; }
   const Server& server(ProcessId id) const { return nodes_.at(id).server(); }
+  bool has_leader() const {
+    return std::ranges::any_of(nodes_, [](const auto& node) { return node.second.server().role == Role::kLeader; });
+  }
   bool have_all_rejoined() const {
     return std::ranges::all_of(nodes_, [](const auto& node) { return has_rejoined(node.second.server()); });
   }
@@ -88,10 +91,6 @@ class Servers {
     ProcessId to;
     Protocol::Message message;
   };
-
-  bool has_leader() const {
-    return std::ranges::any_of(nodes_, [](const auto& node) { return node.second.server().role == Role::kLeader; });
-  }
 
   void boot(ProcessId id, const Durable& durable, bool is_copy) {
     nodes_.erase(id);
@@ -234,6 +233,28 @@ TEST(RaftRestoring, NobodyWaitsForAServerThatWasRemoved) {
   for (const ProcessId id : {kP0, kP1, kP2}) servers.restore(id);
   servers.run_calmly();
   EXPECT_TRUE(servers.have_all_rejoined());
+}
+
+TEST(RaftRestoring, NobodyWaitsForTheLongerLogOfALearner) {
+  Servers servers(4, 0);
+  servers.run_calmly();
+  servers.ask(operation_of({kP3, MemberRole::kLearner}));
+  servers.run_calmly();
+  for (const ProcessId id : {kP0, kP1, kP2}) servers.back_up(id);
+  servers.ask();
+  servers.run_calmly();
+  servers.back_up(kP3);
+  for (const ProcessId id : {kP0, kP1, kP2, kP3}) servers.restore(id);
+  servers.run_calmly();
+  EXPECT_TRUE(servers.has_leader());
+}
+
+TEST(RaftRestoring, WithoutTheGuardNoFloorOutlivesTheLogThatReachedIt) {
+  Durable survivor;
+  survivor.term = 3;
+  survivor.folder = Folder{.id = 7, .origin = Origin{3, 3, {{kP0, 1}}}, .floor = {3, 9}};
+  EXPECT_FALSE(has_rejoined(Node({.guard_folders = true}, kP0, survivor).server()));
+  EXPECT_TRUE(has_rejoined(Node({}, kP0, survivor).server()));
 }
 
 TEST(RaftRestoring, ACopyOfANewFolderIsNotTheOneThatFounded) {
