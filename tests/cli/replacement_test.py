@@ -201,6 +201,7 @@ class OperatorMistakes(ClusterTest):
         wait_until(lambda: store.ask(lost[0], "GET", "/readyz")[0] == 200, "a leader")
         store.kill(*store.running)
         self.edit(store, guard_folders=True)
+        (store.folder / f"{store.gateway}/accept-loss").touch()  # the other cluster has answered it
         store.start(0, 1, 2, store.gateway)
         self.assertEqual(store.get("k1"), "old")
 

@@ -22,7 +22,8 @@ RC_GTEST_PROP(EnvelopeEvolution, TheOlderReleasePassesOverTheNewField,
   sent.set_priority(priority);
   EnvelopeCodec older(kRaft, {});
   Envelope got;
-  RC_ASSERT(older.decode_envelope(as_bytes(sent.SerializeAsString()), got) == Reject::kNone);
+  const std::string frame = sent.SerializeAsString();
+  RC_ASSERT(older.decode_envelope(as_bytes(frame), got) == Reject::kNone);
   RC_ASSERT(got.step == step);
   RC_ASSERT(got.payload.size() == payload.size());
   RC_ASSERT(std::equal(got.payload.begin(), got.payload.end(), as_bytes(payload).begin()));
