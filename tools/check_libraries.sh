@@ -32,9 +32,11 @@ mkdir boost
 ln -s "$prefix/include/boost" boost/
 if c++ -std=c++23 -isystem boost -I"$root" "$root/examples/embedded/main.cpp" -L"$root/build/whole" -lparley_runtime \
   2>said || ! grep -q ParleyWasBuiltWithAnotherBoostThan said; then
-  cmp -s {"$prefix",/usr}/include/boost/version.hpp || { echo "libraries: a mix of two Boosts was not refused" && exit 1; }
+  cmp -s {"$prefix",/usr}/include/boost/version.hpp ||
+    { echo "libraries: a mix of two Boosts was not refused" && exit 1; }
 fi
-cmake -S "$root" -B build -G Ninja -DCMAKE_CXX_FLAGS="-isystem $folder/boost" -DPARLEY_CUDA=OFF -DPARLEY_BENCH=OFF >/dev/null
+cmake -S "$root" -B build -G Ninja -DCMAKE_CXX_FLAGS="-isystem $folder/boost" \
+  -DPARLEY_CUDA=OFF -DPARLEY_BENCH=OFF >/dev/null
 ninja -C build embedded
 run_embedded "$folder/build/embedded"
 

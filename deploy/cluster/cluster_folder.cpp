@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <future>
 #include <sys/file.h>
 #include <system_error>
 #include <thread>
@@ -114,15 +115,16 @@ void describe_cluster(const Experiment& experiment, tcp::Cluster& cluster) {
 
 // The servers of a command that was killed take a moment to stop.
 void wait_for_logs(const std::filesystem::path& folder) {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
-  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-    const tcp::File log(::open(entry.path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    while (log.is_open() && ::flock(log.descriptor(), LOCK_EX | LOCK_NB) != 0) {
-      if (std::chrono::steady_clock::now() > deadline)
-        throw InputError(entry.path().string(), "", "another process uses this log");
-      std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  std::packaged_task<void()> lock_each([folder] {
+    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+      const tcp::File log(::open(entry.path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+      if (log.is_open()) ::flock(log.descriptor(), LOCK_EX);
     }
-  }
+  });
+  const std::future<void> freed = lock_each.get_future();
+  std::thread(std::move(lock_each)).detach();
+  if (freed.wait_for(std::chrono::seconds(10)) != std::future_status::ready)
+    throw InputError(folder.string(), "", "another process uses its logs");
 }
 
 }  // namespace
