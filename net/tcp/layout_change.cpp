@@ -110,8 +110,8 @@ class LayoutChange::Conversion {
 
  private:
   struct SetField {
-    const LayoutPart* field;
-    std::uint32_t type;  // without the optional around it
+    const LayoutPart* field = nullptr;
+    std::uint32_t type = 0;  // without the optional around it
     ByteView value;
   };
   using SetFields = std::map<std::uint32_t, SetField>;  // by number

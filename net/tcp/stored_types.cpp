@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <fmt/format.h>
 #include <utility>
 
 #include "protocols/core/codec.hpp"
@@ -47,7 +48,7 @@ std::expected<ByteView, std::string> StoredTypes::read_layout(ByteView record) {
     change_ = std::make_unique<LayoutChange>(*std::move(stored), parse_layout(layout_, kLayoutRoots).value());
   }
   for (const auto& [name, value] : *settings)
-    if (settings_.contains(name) && settings_.at(name) != value) changed_setting_ = name + " " + value;
+    if (settings_.contains(name) && settings_.at(name) != value) changed_setting_ = fmt::format("{} {}", name, value);
   is_outdated_ = change_ != nullptr || *settings != settings_;
   return record;
 }

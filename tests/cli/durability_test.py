@@ -91,7 +91,7 @@ class Damage(Case):
 
     def refuses_or_has_all(self, store, name, values):
         files = [file for file in store.data(0).iterdir() if file.name != "wal.synced"]
-        evidence = lambda: [file.read_bytes().rstrip(b"\0") for file in files]  # noqa: E731  Zeros are free room.
+        evidence = lambda: [file.read_bytes().rstrip(b"\0") for file in files]  # zeros are free room
         before = evidence()
         done = store.try_node(0)
         if done.returncode != 0:
@@ -133,7 +133,7 @@ class Backups(Case):
         store.kill(0, 1)
         store.copy("backup", 1)
         store.start(1, 2)
-        sent = lambda: store.ask(1, "GET", "/metrics")[1].partition('type="PreVote"} ')[2].split()[0]  # noqa: E731
+        sent = lambda: store.ask(1, "GET", "/metrics")[1].partition('type="PreVote"} ')[2].split()[0]
         wait_until(lambda: int(sent()) > 3, "the candidacies of server 2")
         self.assertEqual([store.gauge(1, "restoring"), store.gauge(2, "leads")], [1, 0])
         store.start(0)
