@@ -65,8 +65,8 @@ std::string digest_of_imports(const std::vector<std::string>& words) {
   std::set<std::string> digests;
   std::error_code absent;
   for (const std::string& word : words) {
-    const std::filesystem::path file =
-        word.starts_with("--arg=") ? word.substr(word.find('=') + 1) : program_on_path(word).string();
+    std::filesystem::path file = word.starts_with("--arg=") ? word.substr(word.find('=') + 1) : word;
+    if (!is_regular_file(file, absent)) file = program_on_path(word);
     if (!is_regular_file(file, absent) || access(file.c_str(), R_OK) != 0) continue;
     digests.insert({digest_of_file(file), digest_of_libraries(file)});
     if (!std::ranges::contains(std::array{".py", ".rb", ".js", ".mjs"}, file.extension())) continue;
