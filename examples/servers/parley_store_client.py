@@ -5,6 +5,8 @@ from http.client import HTTPConnection
 
 from parley_client import run
 
+HEADERS = {"Authorization": "Bearer the-token-of-an-attacked-store"}  # as in parley_store_setup.py
+
 
 class Gateway(HTTPConnection):
     def __init__(self, host: str) -> None:
@@ -13,7 +15,7 @@ class Gateway(HTTPConnection):
 
     def call(self, method: str, path: object, **body: str) -> str | None:
         """Returns the value, or None if the key is absent or the comparison failed."""
-        self.request(method, f"/kv/{path}", json.dumps(body) if body else None)
+        self.request(method, f"/kv/{path}", json.dumps(body) if body else None, HEADERS)
         reply = self.getresponse()
         content = json.load(reply)
         if reply.status not in (200, 404, 409):

@@ -1,4 +1,4 @@
-"""Writes a node's cluster file, keys and gateway command. Every node derives the same keys, so they are no secret."""
+"""Writes a node's cluster file, keys and gateway command. Every node derives the same keys and token: no secrets."""
 
 import json
 import shlex
@@ -7,6 +7,7 @@ import sys
 from pathlib import Path
 
 SESSIONS = 2
+TOKEN = "the-token-of-an-attacked-store"  # the client has it too
 # Often enough that a node which was away needs a snapshot.
 CHECKPOINTS = {
     "raft": {"snapshot_entries": 20, "pre_vote": True},
@@ -42,7 +43,10 @@ def main(program: str, protocol: str, parameters: str, index: str, addresses: st
     }
     Path("cluster.json").write_text(json.dumps(cluster))
     options = f"--id {servers + SESSIONS * int(index)} --sessions {SESSIONS} --http {hosts[int(index)]}:8080"
-    Path("gateway.sh").write_text(f"exec {shlex.quote(program)} gateway --cluster cluster.json {options}\n")
+    Path("token").touch(0o600)
+    Path("token").write_text(TOKEN)
+    command = f"{shlex.quote(program)} gateway --cluster cluster.json --token-file token {options}"
+    Path("gateway.sh").write_text(f"exec {command}\n")
 
 
 if __name__ == "__main__":
