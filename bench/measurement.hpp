@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "net/store/histogram.hpp"
+#include "net/store/load/histogram.hpp"
 
 namespace parley::bench {
 

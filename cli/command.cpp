@@ -17,17 +17,17 @@
 #include "cli/input/arguments.hpp"
 #include "cli/junit.hpp"
 #include "cli/output.hpp"
+#include "cli/report/page.hpp"
 #include "cli/source_tools.hpp"
 #include "cli/verbs/verbs.hpp"
 #include "cli/words.hpp"
-#include "cli/report/page.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/ranks.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 #include "targets/core/option_checks.hpp"
 #include "targets/core/require_file.hpp"
-#include "targets/source/same_job.hpp"
+#include "verbs/command/same_job.hpp"
 
 namespace parley::cli {
 

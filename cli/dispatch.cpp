@@ -7,8 +7,8 @@
 #include "deploy/cluster/run_node.hpp"
 #include "deploy/hosts/verbs.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/installation.hpp"
 #include "experiment/ranks.hpp"
+#include "modules/installation.hpp"
 #include "support/privacy.hpp"
 #include "support/resources.hpp"
 

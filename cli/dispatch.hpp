@@ -1,7 +1,7 @@
 // From a parsed command to its exit status.
 #pragma once
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

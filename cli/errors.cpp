@@ -7,13 +7,13 @@
 #include <system_error>
 #include <unistd.h>
 
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/settings.hpp"
+#include "modules/tool.hpp"
 #include "support/contained_step.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include <set>
 #include <sstream>
 
-#include "experiment/command/verb_table.hpp"
 #include "support/replace.hpp"
+#include "verbs/command/verb_table.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,7 +1,7 @@
 // --junit: a verb's verdicts as the XML report that CI systems show.
 #pragma once
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

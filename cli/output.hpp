@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "experiment/command/command.hpp"
 #include "support/streams.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

@@ -1,9 +1,9 @@
 #include "cli/source_tools.hpp"
 
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/sanitizer.hpp"
+#include "modules/compiled/compile.hpp"
+#include "modules/installation.hpp"
+#include "modules/sanitizer.hpp"
 #include "support/error.hpp"
-#include "targets/compiled/compile.hpp"
 #include "targets/load_source.hpp"
 
 namespace parley::cli {

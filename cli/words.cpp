@@ -7,7 +7,6 @@
 
 #include "cli/help.hpp"
 #include "cli/input/arguments.hpp"
-#include "experiment/command/verb_table.hpp"
 #include "experiment/settings.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
@@ -15,6 +14,7 @@
 #include "targets/protocol/nemesis.hpp"
 #include "targets/protocol/options.hpp"
 #include "targets/specs/options.hpp"
+#include "verbs/command/verb_table.hpp"
 
 namespace parley::cli {
 namespace {

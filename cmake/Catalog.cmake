@@ -56,7 +56,7 @@ endforeach()
 list(REMOVE_DUPLICATES units)
 
 # Building the program touches `epoch` when a source has changed. The program uses a file of the module folder only if
-# its stamp is no older, and otherwise builds `target` (experiment/modules/installation.cpp).
+# its stamp is no older, and otherwise builds `target` (modules/installation.cpp).
 file(GLOB_RECURSE engine_headers CONFIGURE_DEPENDS support/*.hpp gpu/*.hpp faults/*.hpp net/*.hpp checker/*.hpp
      experiment/*.hpp explain/*.hpp deploy/*.hpp targets/*.hpp models/*.hpp cli/*.hpp tracer/*.hpp)
 file(GLOB refinement_files CONFIGURE_DEPENDS models/refinements/*.[ch]pp)

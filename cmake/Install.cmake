@@ -1,4 +1,4 @@
-# parley.json (experiment/modules/installation.hpp), and the relocatable installation.
+# parley.json (modules/installation.hpp), and the relocatable installation.
 function(parley_json_list result)
   list(TRANSFORM ARGN REPLACE "[\\\"]" "\\\\\\0")
   list(TRANSFORM ARGN REPLACE ".+" "\"\\0\"")

@@ -81,7 +81,7 @@ struct DeploySection {
   std::uint64_t seconds = 10;  // at most, for `up`
   std::vector<Kill> kills;
   std::uint64_t trace_mib = 32;    // of each node, at most; 0: none, and no verdicts
-  bool shape = false;              // the links behave as `network` says, see experiment/node/link_shape.hpp
+  bool shape = false;              // the links behave as `network` says, see deploy/node/link_shape.hpp
   std::vector<std::string> hosts;  // addresses of the nodes on other hosts, for `up --ssh`; empty, or n
 };
 

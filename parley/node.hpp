@@ -10,7 +10,7 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 
-#include "experiment/node/embedded.hpp"
+#include "deploy/runtime/embedded.hpp"
 #include "net/runtime/storage.hpp"
 #include "net/runtime/transport.hpp"
 #include "parley/protocol.hpp"

@@ -1,5 +1,5 @@
 // Lets generated Protobuf messages be messages and fields (docs/protobuf.md). Include it before any such use.
 #pragma once
 
-#include "experiment/protobuf/describe.hpp"
+#include "modules/protobuf/describe.hpp"
 #include "parley/protocol.hpp"

@@ -1,9 +1,9 @@
 // A protocol's processes and network as a value that lists its possible steps and makes one (docs/stateful.md).
 #pragma once
 
-#include "experiment/scenarios/stepped_world.hpp"
 #include "parley/protocol.hpp"
 #include "support/error.hpp"
+#include "verbs/test/stepped_world.hpp"
 
 namespace parley {
 

@@ -6,19 +6,19 @@
 #include <set>
 #include <unistd.h>
 
-#include "experiment/modules/hosted.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/modules/probes.hpp"
-#include "experiment/modules/tool.hpp"
+#include "modules/compiled/compile.hpp"
+#include "modules/compiled/source_folder.hpp"
+#include "modules/installation.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
+#include "modules/probes.hpp"
+#include "modules/source/cargo.hpp"
+#include "modules/source/python_folder.hpp"
+#include "modules/tool.hpp"
 #include "support/error.hpp"
 #include "support/resources.hpp"
-#include "targets/compiled/compile.hpp"
-#include "targets/compiled/source_folder.hpp"
 #include "targets/kinds.hpp"
-#include "targets/source/cargo.hpp"
-#include "targets/source/python_folder.hpp"
+#include "verbs/core/hosted.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,7 +1,7 @@
 // Loads the protocol that --source names, in any language. Loading throws InputError.
 #pragma once
 
-#include "targets/compiled/build_options.hpp"
+#include "modules/compiled/build_options.hpp"
 
 namespace parley::cli {
 

@@ -2,7 +2,7 @@
 // tests/net/sim tests the typed one.
 #pragma once
 
-#include "experiment/modules/hot_loops.hpp"
+#include "modules/hot_loops.hpp"
 
 namespace parley::cli {
 extern template Simulator simulator_of<Erased>(const ErasedConfig&, const faults::FaultPlan&);

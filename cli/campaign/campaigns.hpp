@@ -3,8 +3,8 @@
 
 #include "cli/campaign/folder.hpp"
 #include "cli/campaign/progress.hpp"
-#include "experiment/command/campaigns.hpp"
-#include "experiment/driver/driver.hpp"
+#include "verbs/command/campaigns.hpp"
+#include "verbs/driver/driver.hpp"
 
 namespace parley::cli {
 

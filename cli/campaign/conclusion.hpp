@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/result/ending.hpp"
-#include "experiment/driver/journal.hpp"
+#include "verbs/driver/journal.hpp"
 
 namespace parley::cli {
 

@@ -1,8 +1,8 @@
 // The output folder of a campaign: whose it is, and what happens to the files of earlier ones.
 #pragma once
 
-#include "experiment/command/command.hpp"
 #include "experiment/glance.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

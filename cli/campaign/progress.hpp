@@ -4,7 +4,7 @@
 #include <mutex>
 #include <thread>
 
-#include "experiment/driver/journal.hpp"
+#include "verbs/driver/journal.hpp"
 
 namespace parley::cli {
 

@@ -9,11 +9,11 @@
 #include "cli/result/explained.hpp"
 #include "cli/result/pages.hpp"
 #include "cli/result/tour_table.hpp"
-#include "experiment/command/settle.hpp"
 #include "experiment/ranks.hpp"
 #include "explain/views/trace_text.hpp"
 #include "support/streams.hpp"
 #include "targets/kinds.hpp"
+#include "verbs/command/settle.hpp"
 
 namespace parley::cli {
 

@@ -13,8 +13,8 @@
 #include "experiment/glance.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/sweeps/earlier_sweep.hpp"
 #include "targets/studies/run_study.hpp"
+#include "verbs/sweep/earlier_sweep.hpp"
 
 namespace parley::cli {
 

@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "experiment/command/command.hpp"
 #include "experiment/experiment.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

@@ -4,13 +4,13 @@
 #include <fmt/ranges.h>
 #include <fstream>
 
-#include "experiment/command/verb_table.hpp"
-#include "experiment/modules/installation.hpp"
+#include "modules/installation.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/streams.hpp"
 #include "targets/foreign/options.hpp"
 #include "targets/protocol/nemesis.hpp"
 #include "targets/protocol/options.hpp"
+#include "verbs/command/verb_table.hpp"
 
 namespace parley::cli {
 namespace {

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "experiment/command/verb_table.hpp"
 #include "experiment/glance.hpp"
 #include "explain/views/chart.hpp"
 #include "explain/views/frame.hpp"
@@ -10,6 +9,7 @@
 #include "explain/views/page_frame.hpp"
 #include "support/document_file.hpp"
 #include "support/lenient_json.hpp"
+#include "verbs/command/verb_table.hpp"
 
 namespace parley::cli {
 namespace {

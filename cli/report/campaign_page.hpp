@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cli/report/page.hpp"
-#include "experiment/driver/journal.hpp"
 #include "support/counted.hpp"
+#include "verbs/driver/journal.hpp"
 
 namespace parley::cli {
 

@@ -9,9 +9,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "experiment/verify/model_run.hpp"
 #include "explain/views/page_frame.hpp"
 #include "net/world/trace.hpp"
+#include "verbs/verify/model_run.hpp"
 
 namespace parley::cli {
 

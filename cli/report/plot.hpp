@@ -12,7 +12,7 @@ namespace parley::cli {
 // as sweep_layout.hpp decides; the others share a table.
 std::string sweep_section(const nlohmann::json& result);
 
-// One chart a plotted column of a study's table (experiment/sweeps/tables.hpp). Throws json::exception where it is no
+// One chart a plotted column of a study's table (verbs/sweep/tables.hpp). Throws json::exception where it is no
 // such table.
 std::string table_charts(const nlohmann::json& table);
 

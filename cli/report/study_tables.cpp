@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "cli/report/plot.hpp"
-#include "experiment/sweeps/tables.hpp"
 #include "explain/views/html.hpp"
+#include "verbs/sweep/tables.hpp"
 
 namespace parley::cli {
 namespace {

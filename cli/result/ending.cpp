@@ -6,12 +6,10 @@
 #include "cli/report/page.hpp"
 #include "cli/result/brief_scope.hpp"
 #include "cli/result/explained.hpp"
-#include "experiment/command/settle.hpp"
-#include "experiment/command/verb_table.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/evidence.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
+#include "experiment/scope.hpp"
 #include "explain/views/diagram.hpp"
 #include "explain/views/frame.hpp"
 #include "net/cluster/shell_words.hpp"
@@ -21,6 +19,8 @@
 #include "support/lenient_json.hpp"
 #include "support/streams.hpp"
 #include "targets/kinds.hpp"
+#include "verbs/command/settle.hpp"
+#include "verbs/command/verb_table.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,7 +1,7 @@
 // How every verb that gives verdicts ends.
 #pragma once
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

@@ -6,11 +6,11 @@
 
 #include "cli/report/trace/viewer.hpp"
 #include "cli/result/ending.hpp"
-#include "experiment/command/settle.hpp"
 #include "experiment/ranks.hpp"
 #include "explain/views/frame.hpp"
 #include "explain/views/trace_text.hpp"
 #include "support/streams.hpp"
+#include "verbs/command/settle.hpp"
 
 namespace parley::cli {
 namespace {

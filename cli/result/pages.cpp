@@ -5,12 +5,12 @@
 #include "cli/report/run_charts.hpp"
 #include "cli/result/explained.hpp"
 #include "experiment/document.hpp"
-#include "experiment/sweeps/earlier_sweep.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "explain/views/page_frame.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
 #include "targets/studies/run_study.hpp"
+#include "verbs/sweep/earlier_sweep.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

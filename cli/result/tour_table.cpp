@@ -6,8 +6,8 @@
 
 #include "cli/report/matrix/verdict_matrix.hpp"
 #include "cli/result/brief_scope.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
 #include "explain/views/frame.hpp"
 #include "support/streams.hpp"
 

@@ -10,10 +10,10 @@
 #include <unistd.h>
 
 #include "cli/verbs/verbs.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/tool.hpp"
-#include "experiment/modules/toolchain.hpp"
 #include "gpu/backend.hpp"
+#include "modules/installation.hpp"
+#include "modules/tool.hpp"
+#include "modules/toolchain.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"

@@ -1,6 +1,6 @@
 // `keygen`: the identity of a process.
 #include "cli/verbs/verbs.hpp"
-#include "experiment/node/first_start.hpp"
+#include "deploy/runtime/first_start.hpp"
 #include "net/tcp/identity.hpp"
 #include "support/streams.hpp"
 

@@ -3,12 +3,12 @@
 #include <fmt/ranges.h>
 
 #include "cli/verbs/verbs.hpp"
-#include "experiment/conformance/proof.hpp"
-#include "experiment/kernels/kernels.hpp"
-#include "experiment/modules/catalog.hpp"
+#include "modules/catalog.hpp"
 #include "support/streams.hpp"
 #include "targets/kinds.hpp"
 #include "targets/studies/run_study.hpp"
+#include "verbs/conform/proof.hpp"
+#include "verbs/list/kernels.hpp"
 
 namespace parley::cli {
 

@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "cli/verbs/verbs.hpp"
-#include "experiment/modules/installation.hpp"
+#include "modules/installation.hpp"
 #include "support/error.hpp"
 #include "support/replace.hpp"
 #include "support/streams.hpp"

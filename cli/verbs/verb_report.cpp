@@ -7,12 +7,12 @@
 #include "cli/report/page.hpp"
 #include "cli/result/explained.hpp"
 #include "cli/verbs/verbs.hpp"
-#include "experiment/command/settle.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "explain/views/diagram.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 #include "targets/studies/run_study.hpp"
+#include "verbs/command/settle.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 

@@ -1,7 +1,7 @@
 // The verbs that test nothing. Each prints, and returns its exit status; each throws InputError and EnvironmentError.
 #pragma once
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

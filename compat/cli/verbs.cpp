@@ -1,9 +1,9 @@
 #include "compat/cli/verbs.hpp"
 
 #include "cli/ci_options.hpp"
+#include "targets/core/walk/serve.hpp"
 #include "targets/first_order/first_order_run.hpp"
 #include "targets/protocol/options/testing.hpp"
-#include "targets/serve/serve.hpp"
 
 namespace parley::cli {
 namespace {

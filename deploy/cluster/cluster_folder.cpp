@@ -10,13 +10,13 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "experiment/engines/instance.hpp"
+#include "deploy/node/link_shape.hpp"
+#include "deploy/node/process_groups.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/node/link_shape.hpp"
-#include "experiment/node/process_groups.hpp"
 #include "experiment/result.hpp"
+#include "modules/instance.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
 #include "net/tcp/coin_keys.hpp"
 #include "net/tcp/file.hpp"
 #include "net/tcp/identity.hpp"

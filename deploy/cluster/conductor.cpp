@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/engines/replay_summary.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/modules/protocol_entry.hpp"
-#include "experiment/node/cue.hpp"
+#include "deploy/node/cue.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
 #include "experiment/settings.hpp"
+#include "modules/instance.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/replay/read_traces.hpp"
+#include "verbs/replay/replay_summary.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,6 +1,6 @@
 // A finding happens again on real sockets.
 //
-// The nodes take one step at a time, in the finding's order, on cues from here (experiment/node/cue.hpp). A node holds
+// The nodes take one step at a time, in the finding's order, on cues from here (deploy/node/cue.hpp). A node holds
 // back what it sends and reports it. When the finding delivers a message, its sender puts it on the link, and the
 // receiver verifies it as any other. A message that the finding makes up is signed by the adversary (adversary.hpp),
 // and sent by the faulty node. Timers fire on their cues, and a crash is a SIGKILL and a recovery from the node's log.

@@ -5,7 +5,7 @@
 #include <ranges>
 
 #include "deploy/cluster/final_kills.hpp"
-#include "experiment/engines/before_crashes.hpp"
+#include "verbs/replay/before_crashes.hpp"
 
 namespace parley::cli {
 namespace {

@@ -2,7 +2,7 @@
 // while the others went on has crashed, and may no longer be a leader or hold a lock.
 #pragma once
 
-#include "experiment/engines/read_traces.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 

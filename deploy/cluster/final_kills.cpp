@@ -1,7 +1,7 @@
 #include "deploy/cluster/final_kills.hpp"
 
-#include "experiment/engines/recorded_crash.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/replay/recorded_crash.hpp"
 
 namespace parley::cli {
 

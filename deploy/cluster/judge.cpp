@@ -6,15 +6,15 @@
 #include "deploy/cluster/replicas.hpp"
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/cluster/timed_faults.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/engines/missed_faults.hpp"
-#include "experiment/engines/replay_summary.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/engines/strategy_acts.hpp"
-#include "experiment/node/cluster_rules.hpp"
+#include "deploy/node/cluster_rules.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
+#include "modules/instance.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
+#include "verbs/core/missed_faults.hpp"
+#include "verbs/core/strategy_acts.hpp"
+#include "verbs/replay/replay_summary.hpp"
 
 namespace parley::cli {
 namespace {

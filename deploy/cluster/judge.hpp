@@ -10,7 +10,7 @@
 #include <string>
 
 #include "deploy/cluster/life_cycle.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 

@@ -5,9 +5,9 @@
 #include <future>
 
 #include "deploy/cluster/timed_faults.hpp"
-#include "experiment/engines/whole_time.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/simulate/whole_time.hpp"
 
 namespace parley::cli {
 namespace {

@@ -6,9 +6,9 @@
 #include <optional>
 
 #include "deploy/cluster/run_folder.hpp"
-#include "experiment/command/listener.hpp"
 #include "experiment/result.hpp"
 #include "experiment/run_length.hpp"
+#include "verbs/command/listener.hpp"
 
 namespace parley::cli {
 
@@ -45,7 +45,7 @@ class RunningCluster {
   virtual RunFolder files() const = 0;
   virtual void fetch_traces() {}  // into files()
 
-  // For nodes that follow a finding (experiment/node/cue.hpp). The report is empty until the step is over.
+  // For nodes that follow a finding (deploy/node/cue.hpp). The report is empty until the step is over.
   virtual void give_cue(const std::string& cue) = 0;
   virtual std::string report_of(std::uint32_t number) const = 0;
 };

@@ -10,15 +10,15 @@
 #include <utility>
 
 #include "deploy/cluster/cluster_folder.hpp"
-#include "experiment/engines/kill_outputs.hpp"
+#include "deploy/node/cue.hpp"
+#include "deploy/node/process_groups.hpp"
+#include "deploy/node/tick_zero.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/modules/protocol_entry.hpp"
-#include "experiment/node/cue.hpp"
-#include "experiment/node/process_groups.hpp"
-#include "experiment/node/tick_zero.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
 #include "support/privacy.hpp"
+#include "verbs/core/kill_outputs.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 

@@ -54,7 +54,7 @@ struct LocalClusterOptions {
   bool serves = false;   // without an end, so its nodes keep no digests of their logs
   bool reopens = false;  // the folder holds the cluster already, with its logs
   bool follows = false;  // its nodes step only on cues
-  std::string offer;     // of which its nodes take their shares (experiment/node/offer.hpp); empty: none
+  std::string offer;     // of which its nodes take their shares (deploy/node/offer.hpp); empty: none
 };
 
 // Of a cluster's folder, made when missing.

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <unordered_map>
 
-#include "experiment/engines/evidence.hpp"
+#include "experiment/evidence.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
 
 namespace parley::cli {

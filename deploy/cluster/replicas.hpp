@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "experiment/node/node_tally.hpp"
+#include "deploy/node/node_tally.hpp"
 #include "experiment/result.hpp"
 
 namespace parley::cli {

@@ -5,7 +5,7 @@
 
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/cluster/timed_faults.hpp"
-#include "experiment/node/process_groups.hpp"
+#include "deploy/node/process_groups.hpp"
 #include "support/resources.hpp"
 
 namespace parley::cli {

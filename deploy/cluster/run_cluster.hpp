@@ -6,10 +6,10 @@
 
 #include "deploy/cluster/judge.hpp"
 #include "deploy/cluster/local_cluster.hpp"
-#include "experiment/command/listener.hpp"
 #include "experiment/experiment.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "experiment/result.hpp"
+#include "verbs/command/listener.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 

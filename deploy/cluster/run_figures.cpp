@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "deploy/cluster/operation_times.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "modules/instance.hpp"
 #include "net/sim/operation_clock.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 namespace {

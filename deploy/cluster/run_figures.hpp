@@ -2,7 +2,7 @@
 #pragma once
 
 #include "deploy/cluster/life_cycle.hpp"
-#include "experiment/node/node_tally.hpp"
+#include "deploy/node/node_tally.hpp"
 #include "experiment/result.hpp"
 
 namespace parley::cli {

@@ -4,11 +4,11 @@
 #include <fstream>
 #include <sstream>
 
-#include "experiment/engines/read_traces.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "modules/module.hpp"
 #include "support/json_text.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 namespace {

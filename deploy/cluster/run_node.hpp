@@ -1,7 +1,7 @@
 // One process of a cluster, as a program of its own.
 #pragma once
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

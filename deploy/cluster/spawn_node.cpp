@@ -4,10 +4,10 @@
 #include <unistd.h>
 
 #include "deploy/cluster/local_cluster.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/node/cue.hpp"
-#include "experiment/node/offer.hpp"
-#include "experiment/node/tick_zero.hpp"
+#include "deploy/node/cue.hpp"
+#include "deploy/node/offer.hpp"
+#include "deploy/node/tick_zero.hpp"
+#include "modules/loaded.hpp"
 #include "net/cluster/disk_fault_text.hpp"
 #include "net/tcp/cluster.hpp"
 

@@ -9,14 +9,14 @@
 #include <zlib.h>
 
 #include "deploy/fleet/runtime.hpp"
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/hosted.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
 #include "gpu/cuda/library.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/installation.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
+#include "verbs/core/hosted.hpp"
 
 namespace parley::cli::hosts {
 namespace {

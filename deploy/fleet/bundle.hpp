@@ -7,7 +7,7 @@
 
 #include "deploy/fleet/host_list.hpp"
 #include "deploy/fleet/options.hpp"
-#include "experiment/sweeps/sweep.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli::hosts {
 

@@ -10,7 +10,7 @@
 #include <system_error>
 #include <unistd.h>
 
-#include "experiment/node/process_groups.hpp"
+#include "deploy/node/process_groups.hpp"
 #include "experiment/result.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"

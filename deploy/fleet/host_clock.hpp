@@ -7,7 +7,7 @@
 #include <limits>
 #include <vector>
 
-#include "experiment/engines/clock_bounds.hpp"
+#include "verbs/replay/clock_bounds.hpp"
 
 namespace parley::cli::hosts {
 

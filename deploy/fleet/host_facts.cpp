@@ -11,8 +11,8 @@
 
 #include "deploy/fleet/bundle.hpp"
 #include "experiment/machine.hpp"
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/installation.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/installation.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/resources.hpp"

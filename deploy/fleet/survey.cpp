@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "deploy/fleet/fleet.hpp"
-#include "experiment/modules/tool.hpp"
+#include "modules/tool.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/random_seed.hpp"

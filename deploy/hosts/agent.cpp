@@ -16,7 +16,7 @@
 #include "deploy/hosts/verbs.hpp"
 #include "deploy/simulated/costs.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/loaded.hpp"
+#include "modules/loaded.hpp"
 #include "support/error.hpp"
 #include "support/privacy.hpp"
 

@@ -54,7 +54,7 @@ nlohmann::json name_bottleneck(const Utilisation& used) {
 }
 
 // A protocol that answers in bursts is silent for about one latency at a time. And a run is overloaded from a queue of
-// some 5 % of its requests (net/store/load_signs.cpp), which a shorter stall cannot cause.
+// some 5 % of its requests (net/store/load/load_signs.cpp), which a shorter stall cannot cause.
 double outage_within(const nlohmann::json& operations, double seconds) {
   constexpr double kLeastLatencies = 3;
   constexpr double kLeastShare = 0.05;

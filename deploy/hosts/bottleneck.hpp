@@ -26,7 +26,7 @@ struct Utilisation {
   Busiest host;    // all its cores
   Busiest disk;
   double bytes_per_second = 0;      // the most that a server sent
-  bool has_spare_capacity = false;  // see net/store/load_signs.hpp
+  bool has_spare_capacity = false;  // see net/store/load/load_signs.hpp
   bool is_known = true;             // whether any server reported twice
   Busiest link = {};                // only a simulation knows its capacity
   bool has_unlimited_links = false;

@@ -7,7 +7,7 @@
 
 #include "deploy/hosts/points.hpp"
 #include "deploy/simulated/loaded_simulation.hpp"
-#include "experiment/engines/summary.hpp"
+#include "verbs/simulate/summary.hpp"
 
 namespace parley::cli::hosts {
 namespace {

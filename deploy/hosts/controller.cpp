@@ -9,14 +9,14 @@
 #include "deploy/hosts/prediction.hpp"
 #include "deploy/hosts/run_checks.hpp"
 #include "deploy/hosts/saturation.hpp"
-#include "experiment/sweeps/earlier_sweep.hpp"
-#include "experiment/sweeps/quantas/quantas.hpp"
-#include "experiment/sweeps/repetitions.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
+#include "verbs/sweep/earlier_sweep.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
+#include "verbs/sweep/repetitions.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace hosts {

@@ -5,12 +5,12 @@
 #include <fmt/format.h>
 
 #include "deploy/cluster/cluster_folder.hpp"
-#include "deploy/cluster/store_history.hpp"
 #include "deploy/fleet/channel.hpp"
 #include "deploy/fleet/stored_result.hpp"
+#include "deploy/history/store_history.hpp"
+#include "deploy/node/process_groups.hpp"
 #include "deploy/store/load.hpp"
-#include "experiment/node/process_groups.hpp"
-#include "net/store/load_signs.hpp"
+#include "net/store/load/load_signs.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/thread_time.hpp"

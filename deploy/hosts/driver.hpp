@@ -5,9 +5,9 @@
 #include <atomic>
 #include <filesystem>
 
-#include "experiment/command/command.hpp"
 #include "experiment/readers/load_reader.hpp"
-#include "net/store/load.hpp"
+#include "net/store/load/load.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli::hosts {
 

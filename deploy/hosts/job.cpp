@@ -14,9 +14,9 @@
 #include "deploy/hosts/remote_cluster.hpp"
 #include "deploy/hosts/run_checks.hpp"
 #include "deploy/store/store_cluster.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
+#include "experiment/evidence.hpp"
 #include "support/error.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli::hosts {
 namespace {

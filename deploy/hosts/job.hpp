@@ -10,7 +10,7 @@
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/fleet/fleet.hpp"
 #include "deploy/hosts/verbs.hpp"
-#include "experiment/node/offer.hpp"
+#include "deploy/node/offer.hpp"
 #include "experiment/readers/load_reader.hpp"
 
 namespace parley::cli::hosts {

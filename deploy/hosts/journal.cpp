@@ -5,9 +5,9 @@
 
 #include "deploy/fleet/stored_result.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/libraries.hpp"
-#include "experiment/modules/loaded.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/libraries.hpp"
+#include "modules/loaded.hpp"
 #include "support/json_text.hpp"
 
 namespace parley::cli::hosts {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "deploy/hosts/job.hpp"
-#include "experiment/sweeps/earlier_sweep.hpp"
+#include "verbs/sweep/earlier_sweep.hpp"
 
 namespace parley::cli::hosts {
 

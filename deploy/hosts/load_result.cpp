@@ -7,8 +7,8 @@
 #include "deploy/fleet/stored_result.hpp"
 #include "deploy/hosts/driver.hpp"
 #include "deploy/store/load.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "support/error.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli::hosts {
 namespace {

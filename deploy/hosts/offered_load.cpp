@@ -8,8 +8,8 @@
 #include "deploy/hosts/driver.hpp"
 #include "deploy/simulated/offer_report.hpp"
 #include "deploy/store/load.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/modules/parameters_in_effect.hpp"
+#include "modules/instance.hpp"
+#include "modules/parameters_in_effect.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {

@@ -1,4 +1,4 @@
-// `load` on a protocol that is no store: the launcher's side of experiment/node/offer.hpp.
+// `load` on a protocol that is no store: the launcher's side of deploy/node/offer.hpp.
 #pragma once
 
 #include "deploy/hosts/bottleneck.hpp"

@@ -8,15 +8,15 @@
 
 #include "deploy/hosts/driver.hpp"
 #include "deploy/hosts/offered_load.hpp"
+#include "deploy/node/link_shape.hpp"
+#include "deploy/node/process_groups.hpp"
 #include "deploy/store/load.hpp"
 #include "deploy/store/store_batches.hpp"
-#include "experiment/command/experiment_of_command.hpp"
-#include "experiment/node/link_shape.hpp"
-#include "experiment/node/process_groups.hpp"
-#include "experiment/sweeps/quantas/quantas.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
+#include "verbs/command/experiment_of_command.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli::hosts {
 namespace {

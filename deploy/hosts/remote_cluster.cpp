@@ -7,10 +7,10 @@
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/cluster/timed_faults.hpp"
 #include "deploy/hosts/driver.hpp"
+#include "deploy/node/cue.hpp"
+#include "deploy/node/process_groups.hpp"
+#include "deploy/node/tick_zero.hpp"
 #include "deploy/store/load.hpp"
-#include "experiment/node/cue.hpp"
-#include "experiment/node/process_groups.hpp"
-#include "experiment/node/tick_zero.hpp"
 #include "support/privacy.hpp"
 
 namespace parley::cli::hosts {

@@ -5,14 +5,14 @@
 
 #include "deploy/cluster/timed_faults.hpp"
 #include "deploy/hosts/driver.hpp"
-#include "experiment/conformance/conform_trace.hpp"
-#include "experiment/conformance/own_automaton.hpp"
-#include "experiment/conformance/proof.hpp"
-#include "experiment/engines/clock_bounds.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/verify/verify_models.hpp"
+#include "experiment/evidence.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
+#include "verbs/conform/conform_trace.hpp"
+#include "verbs/conform/own_automaton.hpp"
+#include "verbs/conform/proof.hpp"
+#include "verbs/replay/clock_bounds.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli::hosts {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <atomic>
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli::hosts {
 

@@ -6,12 +6,12 @@
 #include "deploy/hosts/job.hpp"
 #include "deploy/simulated/loaded_simulation.hpp"
 #include "deploy/simulated/offer_report.hpp"
-#include "experiment/engines/before_crashes.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/engines/missed_faults.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/modules/parameters_in_effect.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
+#include "modules/instance.hpp"
+#include "modules/parameters_in_effect.hpp"
+#include "verbs/core/missed_faults.hpp"
+#include "verbs/replay/before_crashes.hpp"
 
 namespace parley::cli::hosts {
 namespace {

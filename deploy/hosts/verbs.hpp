@@ -9,8 +9,8 @@
 
 #include "deploy/cluster/conductor.hpp"
 #include "deploy/fleet/options.hpp"
-#include "experiment/command/listener.hpp"
-#include "experiment/sweeps/sweep.hpp"
+#include "verbs/command/listener.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli {
 

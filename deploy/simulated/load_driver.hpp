@@ -6,10 +6,10 @@
 
 #include "deploy/simulated/loaded_simulation.hpp"
 #include "deploy/simulated/offer_report.hpp"
-#include "experiment/engines/before_crashes.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/engines/kill_outputs.hpp"
+#include "modules/instance.hpp"
 #include "net/sim/simulation.hpp"
+#include "verbs/core/kill_outputs.hpp"
+#include "verbs/replay/before_crashes.hpp"
 
 namespace parley::cli::hosts {
 

@@ -7,13 +7,13 @@
 
 #include "deploy/simulated/load_driver.hpp"
 #include "deploy/simulated/offer_report.hpp"
-#include "experiment/engines/before_crashes.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/engines/runs.hpp"
+#include "modules/instance.hpp"
 #include "net/store/ask_due.hpp"
-#include "net/store/load_signs.hpp"
+#include "net/store/load/load_signs.hpp"
 #include "protocols/core/problems/log_output.hpp"
 #include "support/contain.hpp"
+#include "verbs/replay/before_crashes.hpp"
+#include "verbs/simulate/runs.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -56,7 +56,7 @@ class StoreDriver final : public LoadDriver {
   SimulatedClients clients_;
 };
 
-// As the nodes of a real run take an offer (experiment/node/request_taker.hpp).
+// As the nodes of a real run take an offer (deploy/node/request_taker.hpp).
 class OfferDriver final : public LoadDriver {
  public:
   OfferDriver(const Experiment& experiment, const LoadedStore::Config& config, const sim::Options& options,
@@ -284,7 +284,7 @@ bool has_durable_churn(const Experiment& experiment) {
   return experiment.churn && experiment.churn->downtime && find_protocol(experiment).has_durable;
 }
 
-// A monitor may ignore a process that crashes (experiment/engines/before_crashes.hpp). So the run first trusts
+// A monitor may ignore a process that crashes (verbs/replay/before_crashes.hpp). So the run first trusts
 // everybody, and begins again whenever a trusted process crashes, or one restarts that is heard only until then.
 // Only its monitor differs each time.
 LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,

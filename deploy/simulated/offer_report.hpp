@@ -4,10 +4,10 @@
 
 #include <span>
 
-#include "experiment/node/node_tally.hpp"
-#include "experiment/node/offer.hpp"
+#include "deploy/node/node_tally.hpp"
+#include "deploy/node/offer.hpp"
 #include "experiment/result.hpp"
-#include "net/store/load.hpp"
+#include "net/store/load/load.hpp"
 
 namespace parley::cli::hosts {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "experiment/modules/parameters_in_effect.hpp"
 #include "experiment/readers/load_mix.hpp"
+#include "modules/parameters_in_effect.hpp"
 #include "protocols/consensus/register_settings.hpp"
 #include "protocols/consensus/session_fence.hpp"
 
@@ -12,7 +12,7 @@ namespace parley::cli::hosts {
 namespace {
 
 constexpr double kStallTicks = 60'000;
-constexpr double kBacklogPatience = 10e9;  // that of net/store/load.hpp
+constexpr double kBacklogPatience = 10e9;  // that of net/store/load/load.hpp
 constexpr std::size_t kLeastRounds = 8;    // requests of one session, one after the other
 
 }  // namespace

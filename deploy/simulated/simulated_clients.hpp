@@ -7,12 +7,12 @@
 #include <set>
 #include <vector>
 
+#include "deploy/node/offer.hpp"
 #include "deploy/simulated/latency_sample.hpp"
 #include "experiment/experiment.hpp"
-#include "experiment/node/offer.hpp"
 #include "experiment/readers/load_reader.hpp"
-#include "net/store/admission_limit.hpp"
-#include "net/store/workload.hpp"
+#include "net/store/gateway/admission_limit.hpp"
+#include "net/store/load/workload.hpp"
 
 namespace parley::cli::hosts {
 
@@ -44,7 +44,7 @@ struct LoadFigures {
   std::uint64_t failed = 0;                      // and those that the protocol gave up
   bool is_steady = false;
   bool is_overloaded = false;
-  bool has_spare_capacity = false;  // see net/store/load_signs.hpp
+  bool has_spare_capacity = false;  // see net/store/load/load_signs.hpp
 
   // Answers that all come after the measured time have latencies, but no throughput.
   bool has_answers() const { return per_second > 0 || latency_ms.p99 > 0; }

@@ -9,18 +9,18 @@
 
 #include "deploy/cluster/operation_times.hpp"
 #include "deploy/cluster/run_figures.hpp"
-#include "deploy/cluster/store_history.hpp"
+#include "deploy/history/store_history.hpp"
 #include "deploy/store/store_cluster.hpp"
-#include "experiment/command/command.hpp"
-#include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/readers/load_mix.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
-#include "explain/views/timeline.hpp"
-#include "net/store/load.hpp"
-#include "net/store/load_signs.hpp"
+#include "experiment/scope.hpp"
+#include "explain/timeline/timeline.hpp"
+#include "net/store/load/load.hpp"
+#include "net/store/load/load_signs.hpp"
 #include "net/tcp/random_seed.hpp"
 #include "support/error.hpp"
+#include "verbs/command/command.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

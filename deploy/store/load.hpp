@@ -3,9 +3,9 @@
 
 #include <atomic>
 
-#include "checker/history/history_file.hpp"
+#include "checker/history/files/history_file.hpp"
 #include "deploy/store/store_cluster.hpp"
-#include "net/store/load.hpp"
+#include "net/store/load/load.hpp"
 
 namespace parley::cli {
 

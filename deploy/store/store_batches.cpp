@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "deploy/cluster/run_cluster.hpp"
-#include "experiment/modules/parameters_in_effect.hpp"
+#include "modules/parameters_in_effect.hpp"
 
 namespace parley::cli {
 

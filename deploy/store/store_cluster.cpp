@@ -12,15 +12,15 @@
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/cluster/judge.hpp"
 #include "deploy/cluster/run_cluster.hpp"
-#include "experiment/command/experiment_of_command.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/parameters_in_effect.hpp"
-#include "experiment/node/cluster_rules.hpp"
-#include "experiment/node/link_shape.hpp"
-#include "experiment/node/start_up.hpp"
-#include "net/store/fenced_session.hpp"
+#include "deploy/node/cluster_rules.hpp"
+#include "deploy/node/link_shape.hpp"
+#include "deploy/runtime/start_up.hpp"
+#include "modules/loaded.hpp"
+#include "modules/parameters_in_effect.hpp"
+#include "net/store/gateway/fenced_session.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
+#include "verbs/command/experiment_of_command.hpp"
 
 namespace parley::cli {
 namespace {

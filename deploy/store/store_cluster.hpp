@@ -14,10 +14,10 @@
 
 #include "deploy/cluster/local_cluster.hpp"
 #include "deploy/store/known_loss.hpp"
-#include "experiment/command/command.hpp"
-#include "net/store/session_pool.hpp"
+#include "net/store/gateway/session_pool.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/shared_transport.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

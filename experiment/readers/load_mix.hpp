@@ -2,7 +2,7 @@
 #pragma once
 
 #include "experiment/readers/load_reader.hpp"
-#include "net/store/workload.hpp"
+#include "net/store/load/workload.hpp"
 
 namespace parley::cli {
 

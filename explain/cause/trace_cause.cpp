@@ -5,13 +5,13 @@
 #include <fmt/ranges.h>
 
 #include "checker/campaign/hosted_usage.hpp"
-#include "experiment/driver/source_places.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/sanitizer.hpp"
 #include "explain/explanation.hpp"
 #include "explain/foreign_names.hpp"
 #include "explain/steps/blocked_threads.hpp"
 #include "explain/tampering.hpp"
+#include "modules/loaded.hpp"
+#include "modules/sanitizer.hpp"
+#include "verbs/driver/source_places.hpp"
 
 namespace parley::driver {
 namespace {

@@ -1,8 +1,8 @@
 // The cause of a finding that a search has made.
 #pragma once
 
-#include "experiment/driver/cause.hpp"
 #include "experiment/result.hpp"
+#include "verbs/driver/cause.hpp"
 
 namespace parley::driver {
 

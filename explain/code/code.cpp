@@ -4,14 +4,14 @@
 #include <mutex>
 
 #include "checker/campaign/hosted_usage.hpp"
-#include "experiment/engines/instance.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/probes.hpp"
 #include "experiment/traces/causality.hpp"
 #include "explain/code/blocking_fields.hpp"
 #include "explain/code/breaking_fields.hpp"
 #include "explain/code/suspects.hpp"
+#include "modules/instance.hpp"
+#include "modules/loaded.hpp"
+#include "modules/probes.hpp"
 #include "net/world/replay.hpp"
 #include "protocols/core/step_log.hpp"
 #include "support/error.hpp"

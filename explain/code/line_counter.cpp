@@ -4,8 +4,8 @@
 #include <fstream>
 
 #include "checker/campaign/probe/counted_copy.hpp"
-#include "experiment/modules/installation.hpp"
 #include "explain/code/source_functions.hpp"
+#include "modules/installation.hpp"
 #include "support/document_file.hpp"
 #include "support/error.hpp"
 

@@ -1,7 +1,7 @@
 #include "explain/code/script.hpp"
 
-#include "experiment/engines/instance.hpp"
 #include "experiment/traces/causality.hpp"
+#include "modules/instance.hpp"
 
 namespace parley::explain {
 namespace {

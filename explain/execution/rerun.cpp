@@ -4,9 +4,9 @@
 #include <bit>
 #include <memory>
 
-#include "experiment/engines/instance.hpp"
 #include "experiment/traces/typed_values.hpp"
 #include "explain/tampering.hpp"
+#include "modules/instance.hpp"
 #include "net/world/replay.hpp"
 
 namespace parley::explain {

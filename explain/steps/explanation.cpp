@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/exploration/explore_plain.hpp"
-#include "experiment/modules/tool.hpp"
 #include "explain/code/code.hpp"
 #include "explain/foreign_names.hpp"
 #include "explain/steps/cycle.hpp"
@@ -13,7 +10,10 @@
 #include "explain/steps/safety.hpp"
 #include "explain/steps/source_places.hpp"
 #include "explain/steps/waiting.hpp"
+#include "modules/tool.hpp"
 #include "support/error.hpp"
+#include "verbs/explore/plain/explore_plain.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::explain {
 namespace {

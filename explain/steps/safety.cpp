@@ -175,7 +175,7 @@ bool add_reasons(const ErasedProblem& monitor, Explanation& explanation) {
   return !reasons.empty();
 }
 
-// The fields of a hosted monitor end with Parley's own, from `config` on (targets/hosted/schema.cpp).
+// The fields of a hosted monitor end with Parley's own, from `config` on (modules/hosted/schema.cpp).
 std::string monitor_text(const ErasedProblem& monitor) {
   const std::string text = to_text(monitor);
   return faults::table_of_hosted_protocol == nullptr ? text : without_fields_from(text, "config");

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
 #include "explain/views/diagram.hpp"
 #include "explain/views/html.hpp"
 #include "support/lenient_json.hpp"

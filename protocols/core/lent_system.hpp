@@ -1,7 +1,7 @@
 // Gives a user's handler the node's clock and choices when it asks the system for the time or for randomness.
 //
 // The Stepper marks the thread for the length of a step. The library replaces the C library's functions
-// (experiment/modules/system_calls.cpp), and on a marked thread they answer from here. So every engine can repeat the
+// (modules/system_calls.cpp), and on a marked thread they answer from here. So every engine can repeat the
 // step. A real node passes the system's own answers on, and keeps them among the step's choices for replay.
 #pragma once
 

@@ -2,9 +2,9 @@
 
 #include <span>
 
+#include "modules/hosted/mailbox.hpp"
 #include "python/native/calls.hpp"
 #include "python/native/package.hpp"
-#include "targets/hosted/mailbox.hpp"
 
 namespace parley::native {
 namespace {

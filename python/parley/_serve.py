@@ -23,7 +23,7 @@ from ._wire import Stop, head, item, put, reply, text_item
 
 _TICK_SECONDS = 0.25
 _HANG_TICKS = 8
-_PACKET_BYTES = 16384  # of all but the last of a frame, as in targets/hosted/child.cpp
+_PACKET_BYTES = 16384  # of all but the last of a frame, as in modules/hosted/child.cpp
 _DEEPEST_CHAIN = 50_000  # frames, for the ancestors of a block
 
 

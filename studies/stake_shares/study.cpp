@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <numeric>
 
-#include "experiment/modules/hot_loops.hpp"
+#include "modules/hot_loops.hpp"
 #include "protocols/election/sortition/sortition.hpp"
 #include "studies/stake_shares/flaws.hpp"
 

@@ -1,7 +1,7 @@
 #include <chrono>
 
-#include "experiment/verify/model_run.hpp"
 #include "targets/automata/options.hpp"
+#include "verbs/verify/model_run.hpp"
 
 namespace parley::cli {
 namespace {

@@ -5,13 +5,13 @@
 
 #include "checker/smt/verify.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/verify/verify_models.hpp"
 #include "support/error.hpp"
 #include "targets/automata/options.hpp"
 #include "targets/automata/verify_extras.hpp"
 #include "targets/core/stop_guard.hpp"
 #include "targets/first_order/options.hpp"
 #include "targets/specs/options.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
 

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "experiment/command/listener.hpp"
-#include "experiment/verify/verify_models.hpp"
+#include "verbs/command/listener.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
 

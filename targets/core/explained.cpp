@@ -2,7 +2,7 @@
 
 #include <cerrno>
 
-#include "experiment/modules/sanitizer.hpp"
+#include "modules/sanitizer.hpp"
 #include "net/cluster/shell_words.hpp"
 
 namespace parley::cli {

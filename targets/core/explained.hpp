@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "experiment/command/command.hpp"
 #include "explain/explanation.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

@@ -4,9 +4,9 @@
 #include <functional>
 #include <optional>
 
-#include "experiment/sweeps/sweep.hpp"
 #include "support/error.hpp"
 #include "targets/core/explained.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli {
 

@@ -6,8 +6,8 @@
 #include <stop_token>
 #include <thread>
 
-#include "experiment/command/listener.hpp"
 #include "experiment/result.hpp"
+#include "verbs/command/listener.hpp"
 
 namespace parley::cli {
 

@@ -4,8 +4,8 @@
 
 #include <span>
 
-#include "experiment/command/listener.hpp"
 #include "targets/core/outcome.hpp"
+#include "verbs/command/listener.hpp"
 
 namespace CLI {  // NOLINT(readability-identifier-naming): CLI11's
 class App;

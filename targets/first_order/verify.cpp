@@ -6,7 +6,6 @@
 #include "checker/inductive/infer.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/verify/verify_models.hpp"
 #include "models/first_order/reader.hpp"
 #include "models/first_order/run_drawing.hpp"
 #include "models/first_order/run_text.hpp"
@@ -15,6 +14,7 @@
 #include "support/streams.hpp"
 #include "targets/first_order/first_order_run.hpp"
 #include "targets/first_order/options.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
 namespace {

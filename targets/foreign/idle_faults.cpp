@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/engines/evidence.hpp"
+#include "experiment/evidence.hpp"
 
 namespace parley::foreign {
 

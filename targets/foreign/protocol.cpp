@@ -2,9 +2,9 @@
 
 #include <charconv>
 
-#include "experiment/engines/instance.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/loaded.hpp"
+#include "modules/installation.hpp"
+#include "modules/instance.hpp"
+#include "modules/loaded.hpp"
 #include "targets/foreign/process.hpp"
 
 // Campaigns build on runs that reach new outlines. Only what nodes report counts, with numbers rounded as usual.

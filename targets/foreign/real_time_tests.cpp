@@ -3,13 +3,13 @@
 #include <fmt/format.h>
 #include <fstream>
 
-#include "experiment/driver/driver.hpp"
-#include "experiment/engines/merge.hpp"
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
+#include "experiment/merge.hpp"
+#include "experiment/scope.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "targets/foreign/real_time/verdicts.hpp"
+#include "verbs/driver/driver.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 namespace {

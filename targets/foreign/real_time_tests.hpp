@@ -1,8 +1,8 @@
 // `test --bin` for findings of real time. They have no scenario, so their traces serve as regression tests.
 #pragma once
 
-#include "experiment/command/command.hpp"
 #include "net/foreign/node_process.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

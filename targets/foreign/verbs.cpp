@@ -3,13 +3,12 @@
 #include <charconv>
 #include <fstream>
 
-#include "experiment/command/settle.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/modules/installation.hpp"
+#include "experiment/evidence.hpp"
 #include "experiment/ranks.hpp"
+#include "modules/installation.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "support/error.hpp"
+#include "targets/core/search_route.hpp"
 #include "targets/foreign/concurrency.hpp"
 #include "targets/foreign/real_time/verdicts.hpp"
 #include "targets/foreign/real_time_tests.hpp"
@@ -17,7 +16,8 @@
 #include "targets/foreign/virtual_time/campaign.hpp"
 #include "targets/protocol/scenarios/verbs.hpp"
 #include "targets/protocol/verbs.hpp"
-#include "targets/search/search_route.hpp"
+#include "verbs/command/settle.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 namespace {

@@ -7,17 +7,17 @@
 #include <thread>
 #include <variant>
 
-#include "checker/history/history_file.hpp"
-#include "checker/history/jepsen_event.hpp"
+#include "checker/history/files/history_file.hpp"
+#include "checker/history/files/jepsen_event.hpp"
 #include "checker/history/kafka/history.hpp"
 #include "checker/history/objects/objects.hpp"
 #include "checker/history/transactions/anomaly_json.hpp"
 #include "checker/history/transactions/check.hpp"
 #include "checker/history/transactions/reader.hpp"
 #include "checker/history/violation.hpp"
-#include "deploy/cluster/store_history.hpp"
+#include "deploy/history/store_history.hpp"
+#include "explain/timeline/timeline.hpp"
 #include "explain/views/page_frame.hpp"
-#include "explain/views/timeline.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 #include "support/text_file.hpp"

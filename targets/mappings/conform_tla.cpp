@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <set>
 
-#include "experiment/conformance/safety_monitor.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 #include "support/text_file.hpp"
@@ -13,6 +12,7 @@
 #include "targets/mappings/tla_modules.hpp"
 #include "targets/mappings/tlc.hpp"
 #include "targets/specs/follow_in_spec.hpp"
+#include "verbs/conform/safety_monitor.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,8 +1,8 @@
 #include "targets/mappings/context.hpp"
 
-#include "experiment/conformance/conform_trace.hpp"
 #include "support/error.hpp"
 #include "targets/foreign/protocol.hpp"
+#include "verbs/conform/conform_trace.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,10 +1,10 @@
 // What the verbs for outside specifications share.
 #pragma once
 
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/scenarios/engines.hpp"
 #include "targets/foreign/verbs.hpp"
 #include "targets/mappings/options.hpp"
+#include "verbs/replay/read_traces.hpp"
+#include "verbs/test/engines.hpp"
 
 namespace parley::cli {
 

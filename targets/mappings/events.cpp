@@ -1,9 +1,9 @@
 #include "targets/mappings/events.hpp"
 
-#include "experiment/engines/instance.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "modules/instance.hpp"
 #include "net/world/world.hpp"
 #include "targets/mappings/protocol_values.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::specs {
 namespace {

@@ -5,8 +5,8 @@
 #include "checker/campaign/search/search.hpp"
 #include "checker/campaign/shrink/finding.hpp"
 #include "checker/campaign/shrink/record_trace.hpp"
-#include "experiment/engines/attack_summary.hpp"
-#include "experiment/engines/instance.hpp"
+#include "modules/instance.hpp"
+#include "verbs/attack/attack_summary.hpp"
 
 namespace parley::specs {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "checker/campaign/result.hpp"
-#include "experiment/scenarios/engines.hpp"
 #include "targets/mappings/events.hpp"
+#include "verbs/test/engines.hpp"
 
 namespace parley::specs {
 

@@ -6,8 +6,8 @@
 #include <map>
 #include <sys/wait.h>
 
-#include "experiment/modules/tool.hpp"
 #include "experiment/result.hpp"
+#include "modules/tool.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/text_file.hpp"

@@ -4,15 +4,15 @@
 #include <fstream>
 #include <unistd.h>
 
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/modules/hosted.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/loaded.hpp"
 #include "experiment/settings.hpp"
 #include "experiment/traces/causality.hpp"
 #include "explain/code/code.hpp"
+#include "modules/installation.hpp"
+#include "modules/loaded.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/core/hosted.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 namespace {

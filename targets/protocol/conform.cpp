@@ -1,16 +1,16 @@
 // `conform`: a recorded run against a model, with the proof of that model.
-#include "experiment/conformance/conform_trace.hpp"
-#include "experiment/conformance/model_standing.hpp"
-#include "experiment/conformance/own_automaton.hpp"
-#include "experiment/conformance/safety_monitor.hpp"
-#include "experiment/conformance/trace_conformance.hpp"
-#include "experiment/engines/read_traces.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/verify/verify_models.hpp"
 #include "models/readers/ta_reader.hpp"
+#include "modules/module.hpp"
 #include "targets/first_order/options.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/conform/conform_trace.hpp"
+#include "verbs/conform/first_order/trace_conformance.hpp"
+#include "verbs/conform/model_standing.hpp"
+#include "verbs/conform/own_automaton.hpp"
+#include "verbs/conform/safety_monitor.hpp"
+#include "verbs/replay/read_traces.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,7 +1,7 @@
 // The faults of --nemesis for a protocol, under each verb.
 #pragma once
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

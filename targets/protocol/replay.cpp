@@ -10,19 +10,19 @@
 #include <vector>
 
 #include "deploy/cluster/ended_nodes.hpp"
-#include "experiment/conformance/conform_trace.hpp"
-#include "experiment/engines/missed_faults.hpp"
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/exploration/explore_plain.hpp"
 #include "experiment/glance.hpp"
-#include "experiment/modules/module.hpp"
 #include "experiment/settings.hpp"
 #include "experiment/traces/foreign_body.hpp"
+#include "modules/module.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/options/source.hpp"
 #include "targets/protocol/other_release.hpp"
 #include "targets/protocol/retell.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/conform/conform_trace.hpp"
+#include "verbs/core/missed_faults.hpp"
+#include "verbs/explore/plain/explore_plain.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 

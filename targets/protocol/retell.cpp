@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "experiment/modules/protocol_entry.hpp"
 #include "net/world/complete.hpp"
 #include "net/world/replay.hpp"
 #include "support/json_text.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,18 +1,18 @@
 // `simulate`: an experiment, or all points of a sweep, each as an experiment of its own.
 #include <fmt/format.h>
 
-#include "experiment/command/experiment_of_command.hpp"
-#include "experiment/engines/findings.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/settings.hpp"
-#include "experiment/sweeps/quantas/quantas.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 #include "targets/protocol/verbs.hpp"
-#include "targets/source/same_job.hpp"
 #include "targets/studies/run_study.hpp"
+#include "verbs/attack/findings.hpp"
+#include "verbs/command/experiment_of_command.hpp"
+#include "verbs/command/same_job.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 

@@ -1,11 +1,11 @@
 #include "deploy/cluster/run_cluster.hpp"
-#include "experiment/command/experiment_of_command.hpp"
-#include "experiment/sweeps/quantas/quantas.hpp"
 #include "targets/protocol/nemesis.hpp"
 #include "targets/protocol/options.hpp"
 #include "targets/protocol/scenarios/verbs.hpp"
 #include "targets/protocol/up_finding.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/command/experiment_of_command.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
 
 namespace parley::cli {
 namespace {

@@ -9,21 +9,21 @@
 #include <vector>
 
 #include "deploy/cluster/run_cluster.hpp"
-#include "experiment/command/experiment_of_command.hpp"
-#include "experiment/command/settle.hpp"
-#include "experiment/conformance/conform_trace.hpp"
-#include "experiment/conformance/prove.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/findings.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/exploration/tour_search.hpp"
+#include "experiment/evidence.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/verify/verify_models.hpp"
+#include "experiment/scope.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
 #include "targets/core/stop_guard.hpp"
 #include "targets/protocol/verbs.hpp"
 #include "targets/studies/run_study.hpp"
+#include "verbs/attack/findings.hpp"
+#include "verbs/command/experiment_of_command.hpp"
+#include "verbs/command/settle.hpp"
+#include "verbs/conform/conform_trace.hpp"
+#include "verbs/conform/first_order/prove.hpp"
+#include "verbs/explore/tour_search.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
 

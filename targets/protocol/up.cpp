@@ -9,15 +9,15 @@
 #include "deploy/cluster/judge.hpp"
 #include "deploy/cluster/local_cluster.hpp"
 #include "deploy/cluster/run_cluster.hpp"
-#include "experiment/command/experiment_of_command.hpp"
-#include "experiment/modules/hosted.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/sweeps/quantas/quantas.hpp"
+#include "modules/loaded.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "net/tcp/listen.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/up_finding.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/command/experiment_of_command.hpp"
+#include "verbs/core/hosted.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
 
 namespace parley::cli {
 

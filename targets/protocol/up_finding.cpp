@@ -2,12 +2,12 @@
 
 #include "checker/scenario/scenario.hpp"
 #include "deploy/cluster/run_cluster.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/read_traces.hpp"
+#include "experiment/evidence.hpp"
 #include "experiment/glance.hpp"
 #include "support/error.hpp"
 #include "support/lenient_json.hpp"
 #include "targets/protocol/scenarios/verbs.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::cli {
 namespace {

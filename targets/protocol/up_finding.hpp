@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "deploy/cluster/conductor.hpp"
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace parley::cli {
 

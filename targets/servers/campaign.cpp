@@ -2,12 +2,12 @@
 
 #include <fmt/format.h>
 
-#include "experiment/driver/crash_report.hpp"
-#include "experiment/driver/driver.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "protocols/core/random.hpp"
 #include "support/parallel.hpp"
 #include "targets/servers/scope.hpp"
+#include "verbs/driver/crash_report.hpp"
+#include "verbs/driver/driver.hpp"
 
 namespace parley::servers {
 namespace {

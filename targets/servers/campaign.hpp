@@ -1,8 +1,8 @@
 // The route of servers: how a campaign makes, confirms and shrinks a run.
 #pragma once
 
-#include "experiment/driver/route.hpp"
 #include "targets/servers/run.hpp"
+#include "verbs/driver/route.hpp"
 
 namespace parley::servers {
 

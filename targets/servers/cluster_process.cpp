@@ -8,7 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "experiment/modules/installation.hpp"
+#include "modules/installation.hpp"
 #include "support/child_channel.hpp"
 #include "support/error.hpp"
 #include "support/spawn.hpp"

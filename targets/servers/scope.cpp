@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/command/verb_table.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
 #include "targets/servers/calendar.hpp"
 #include "targets/servers/outages.hpp"
+#include "verbs/command/verb_table.hpp"
 
 namespace parley::servers {
 namespace {

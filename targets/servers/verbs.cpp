@@ -2,11 +2,11 @@
 #include <chrono>
 #include <fmt/ranges.h>
 
-#include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/libraries.hpp"
 #include "experiment/ranks.hpp"
+#include "experiment/scope.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/libraries.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/document_file.hpp"
 #include "support/replace.hpp"
@@ -18,7 +18,7 @@
 #include "targets/servers/options.hpp"
 #include "targets/servers/run_page.hpp"
 #include "targets/servers/scope.hpp"
-#include "targets/source/same_job.hpp"
+#include "verbs/command/same_job.hpp"
 
 namespace parley::cli {
 namespace {

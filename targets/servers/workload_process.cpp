@@ -4,7 +4,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "experiment/modules/installation.hpp"
+#include "modules/installation.hpp"
 #include "support/child_channel.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"

@@ -4,10 +4,10 @@
 #include "checker/finite/explicit/random_runs.hpp"
 #include "checker/finite/explicit/searches.hpp"
 #include "checker/finite/symbolic/culprits.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/modules/build_cache.hpp"
+#include "experiment/scope.hpp"
+#include "modules/build_cache.hpp"
 #include "support/text_file.hpp"
-#include "targets/search/search_route.hpp"
+#include "targets/core/search_route.hpp"
 #include "targets/specs/run_views.hpp"
 #include "targets/specs/spec_job.hpp"
 

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "checker/finite/explicit/follow_runs.hpp"
-#include "experiment/command/listener.hpp"
+#include "verbs/command/listener.hpp"
 
 namespace parley::cli {
 

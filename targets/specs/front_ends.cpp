@@ -6,11 +6,11 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/libraries.hpp"
-#include "experiment/modules/tool.hpp"
 #include "models/finite/tla/library.hpp"
 #include "models/finite/tla/resolver.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/libraries.hpp"
+#include "modules/tool.hpp"
 #include "net/foreign/scratch_folder.hpp"
 #include "support/environment.hpp"
 #include "support/json_text.hpp"

@@ -2,11 +2,11 @@
 
 #include <fmt/ranges.h>
 
-#include "experiment/modules/build_cache.hpp"
 #include "models/finite/launch.hpp"
 #include "models/finite/readers.hpp"
 #include "models/finite/tla/embedded_config.hpp"
 #include "models/finite/tla/word_order.hpp"
+#include "modules/build_cache.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/text_file.hpp"

@@ -2,7 +2,7 @@
 #include "checker/finite/explicit/searches.hpp"
 #include "checker/finite/explicit/temporal.hpp"
 #include "checker/finite/symbolic/culprits.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/scope.hpp"
 #include "models/finite/builder.hpp"
 #include "models/finite/notation.hpp"
 #include "support/error.hpp"

@@ -3,7 +3,7 @@
 #include "checker/finite/explicit/searches.hpp"
 #include "checker/finite/explicit/spec_system.hpp"
 #include "support/error.hpp"
-#include "targets/serve/serve.hpp"
+#include "targets/core/walk/serve.hpp"
 #include "targets/specs/run_views.hpp"
 #include "targets/specs/spec_job.hpp"
 

@@ -4,14 +4,14 @@
 #include <set>
 
 #include "checker/finite/symbolic/culprits.hpp"
-#include "experiment/command/settle.hpp"
-#include "experiment/engines/scope.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/ranks.hpp"
+#include "experiment/scope.hpp"
 #include "explain/views/frame.hpp"
 #include "models/finite/natives.hpp"
 #include "targets/specs/loading.hpp"
 #include "targets/specs/run_views.hpp"
+#include "verbs/command/settle.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,5 +1,5 @@
-#include "experiment/engines/scope.hpp"
-#include "experiment/modules/tool.hpp"
+#include "experiment/scope.hpp"
+#include "modules/tool.hpp"
 #include "targets/specs/follow_in_spec.hpp"
 #include "targets/specs/spec_job.hpp"
 #include "targets/specs/tlc/run_tlc.hpp"

@@ -8,12 +8,12 @@
 #include <thread>
 #include <utility>
 
-#include "experiment/engines/instance.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/sweeps/tables.hpp"
+#include "experiment/scope.hpp"
+#include "modules/instance.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/parallel.hpp"
+#include "verbs/sweep/tables.hpp"
 
 namespace parley::cli {
 

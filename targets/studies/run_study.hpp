@@ -4,10 +4,10 @@
 #include <string_view>
 
 #include "experiment/experiment.hpp"
-#include "experiment/modules/protocol_entry.hpp"
-#include "experiment/modules/study_entry.hpp"
 #include "experiment/result.hpp"
+#include "modules/study_entry.hpp"
 #include "targets/core/target.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 

@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "experiment/experiment.hpp"
-#include "experiment/modules/protocol_entry.hpp"
-#include "experiment/modules/study_entry.hpp"
-#include "experiment/sweeps/sweep.hpp"
+#include "modules/study_entry.hpp"
 #include "support/error.hpp"
 #include "tests/cli/documents.hpp"
 #include "tests/cli/temp_folder.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli {
 namespace {

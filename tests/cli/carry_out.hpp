@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "experiment/modules/protocol_entry.hpp"
-#include "experiment/sweeps/sweep.hpp"
 #include "tests/sample_size.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli {
 

@@ -1,9 +1,9 @@
 // How `explore` selects and reports bounded, timed and FIFO searches.
 #include <gtest/gtest.h>
 
-#include "experiment/exploration/faulty_sets.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/explore/faulty_sets.hpp"
 
 namespace parley::cli {
 namespace {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "experiment/sweeps/run_sweep.hpp"
 #include "tests/protocols/ledger/closed_forms.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

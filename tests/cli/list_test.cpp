@@ -2,8 +2,8 @@
 // measured until somebody has seen enough.
 #include <gtest/gtest.h>
 
-#include "experiment/modules/protocol_entry.hpp"
 #include "tests/cli/verb_fixture.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 namespace {

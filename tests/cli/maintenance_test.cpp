@@ -5,7 +5,7 @@
 #include <sys/socket.h>
 
 #include "deploy/cluster/cluster_folder.hpp"
-#include "experiment/node/cluster_rules.hpp"
+#include "deploy/node/cluster_rules.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/file.hpp"
 #include "tests/cli/verb_fixture.hpp"

@@ -1,11 +1,11 @@
 // QUANTAS documents of 2026, simulated and over sockets, and the commands of `up --ssh`.
 #include <gtest/gtest.h>
 
-#include "experiment/node/process_groups.hpp"
-#include "experiment/sweeps/quantas/quantas.hpp"
+#include "deploy/node/process_groups.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 #include "tests/cli/verb_fixture.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
 
 namespace parley::cli {
 namespace {

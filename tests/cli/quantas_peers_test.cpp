@@ -2,9 +2,9 @@
 #include <cmath>
 #include <gtest/gtest.h>
 
-#include "experiment/sweeps/quantas/quantas.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "support/error.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,15 +1,15 @@
 // Documents of QUANTAS: what their keys become, that they run, and what is refused.
-#include "experiment/sweeps/quantas/quantas.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>
 #include <numeric>
 
-#include "experiment/sweeps/run_sweep.hpp"
 #include "support/error.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/cli/temp_folder.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

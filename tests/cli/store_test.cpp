@@ -10,9 +10,9 @@
 
 #include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/result.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,14 +1,14 @@
 // Studies on the command line: verdicts, tables, pages; what is refused; parameters there and back.
-#include "experiment/engines/study.hpp"
+#include "modules/study.hpp"
 
 #include <fmt/format.h>
 #include <set>
 
 #include "experiment/result.hpp"
-#include "experiment/sweeps/sweep.hpp"
 #include "targets/studies/run_study.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli {
 namespace {

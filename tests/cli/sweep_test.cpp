@@ -7,15 +7,15 @@
 #include <sys/resource.h>
 
 #include "cli/report/plot.hpp"
-#include "experiment/engines/summary.hpp"
 #include "experiment/machine.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "support/error.hpp"
 #include "support/sanitized.hpp"
 #include "tests/cli/documents.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/cli/temp_folder.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/simulate/summary.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,5 +1,5 @@
 // expect: each need a public default constructor
-#include "experiment/modules/missing_members.hpp"
+#include "modules/missing_members.hpp"
 #include "tests/compile_fail/protocol.hpp"
 
 struct Bad {

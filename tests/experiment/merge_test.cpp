@@ -1,10 +1,10 @@
 // How results merge, and when a campaign has had too few runs.
-#include "experiment/engines/merge.hpp"
+#include "experiment/merge.hpp"
 
 #include <gtest/gtest.h>
 
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
 
 namespace parley::cli {
 namespace {

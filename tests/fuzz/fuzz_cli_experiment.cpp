@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "experiment/experiment.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace {
 

@@ -6,12 +6,12 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/report/page.hpp"
-#include "experiment/verify/model_run.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/check.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "tests/fuzz/fuzz.hpp"
+#include "verbs/verify/model_run.hpp"
 
 namespace {
 

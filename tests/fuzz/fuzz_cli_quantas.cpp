@@ -2,9 +2,9 @@
 #include <string_view>
 #include <vector>
 
-#include "experiment/sweeps/quantas/quantas.hpp"
 #include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
 
 namespace {
 using namespace parley;

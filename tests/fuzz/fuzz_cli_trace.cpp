@@ -9,9 +9,7 @@
 #include <vector>
 
 #include "cli/report/page.hpp"
-#include "experiment/conformance/conform_trace.hpp"
 #include "experiment/experiment.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "explain/views/diagram.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "net/tcp/trace_file.hpp"
@@ -20,6 +18,8 @@
 #include "support/json_text.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/conform/conform_trace.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace {
 

@@ -1,5 +1,5 @@
 // Any text is refused or yields a history that can be checked, whose counterexample is a violation too.
-#include "checker/history/history_file.hpp"
+#include "checker/history/files/history_file.hpp"
 #include "checker/history/objects/objects.hpp"
 #include "checker/history/violation.hpp"
 #include "support/error.hpp"

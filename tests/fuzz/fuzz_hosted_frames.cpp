@@ -1,7 +1,7 @@
 // Any frame of a hosted program, as a schema and as a reply: values that encode and decode again, or a refusal.
+#include "modules/hosted/calls.hpp"
 #include "support/error.hpp"
 #include "support/replace.hpp"
-#include "targets/hosted/calls.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {

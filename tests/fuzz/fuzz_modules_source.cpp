@@ -1,12 +1,12 @@
 // The scanners of users' C++ and Python files, and the reader of the compiler's dependency rules.
 #include <string>
 
-#include "experiment/modules/build_cache.hpp"
-#include "targets/compiled/enum_definitions.hpp"
-#include "targets/compiled/source_folder.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/compiled/enum_definitions.hpp"
+#include "modules/compiled/source_folder.hpp"
+#include "modules/source/python_folder.hpp"
 #include "targets/protocol/proofs/lookups.hpp"
 #include "targets/protocol/proofs/unseen_access.hpp"
-#include "targets/source/python_folder.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {

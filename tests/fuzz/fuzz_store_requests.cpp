@@ -4,8 +4,8 @@
 
 #include "net/http/access.hpp"
 #include "net/http/request_reader.hpp"
-#include "net/store/http_request.hpp"
-#include "net/store/line_protocol.hpp"
+#include "net/store/gateway/http_request.hpp"
+#include "net/store/gateway/line_protocol.hpp"
 #include "support/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

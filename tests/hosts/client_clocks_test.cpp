@@ -1,11 +1,11 @@
 // Histories of two clients whose clocks differ: a verdict is given only if no offset could change it.
-#include "experiment/engines/client_clocks.hpp"
+#include "verbs/replay/client_clocks.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>
 
 #include "deploy/fleet/host_clock.hpp"
-#include "experiment/engines/clock_bounds.hpp"
+#include "verbs/replay/clock_bounds.hpp"
 
 namespace parley::cli {
 namespace {

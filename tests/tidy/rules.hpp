@@ -100,7 +100,7 @@ inline const std::vector<Ban> kBans{
      word(R"(\bconst_cast\b)"),
      "take what you write by reference",
      {},
-     {"experiment/protobuf/members.hpp"}},  // Protobuf's reflection has no mutable string
+     {"modules/protobuf/members.hpp"}},  // Protobuf's reflection has no mutable string
     {"goto", word(R"(\bgoto\b)"), "return from a function", {}, {}},
     {"forged signature",
      word(R"(\bSignatureAccess\b)"),

@@ -28,7 +28,7 @@ TEST(Rules, NoPathOfOneMachineIsNamed) {
     for (const Finding& finding : check_private_paths(source)) ADD_FAILURE() << finding;
 }
 
-// What differs between verbs is a trait in experiment/command/verb_table.cpp, or a row in the table of a target.
+// What differs between verbs is a trait in verbs/command/verb_table.cpp, or a row in the table of a target.
 TEST(Rules, FewPlacesKnowAVerbByItsName) {
   const boost::regex comparison = word(R"re([!=]= *"(attack|check|conform|explore|export|gateway|load|member|node|)re"
                                        R"re(replay|report|simulate|synthesize|test|tlc|tour|up|verify)")re");

@@ -26,7 +26,7 @@ void take_hosted_calls(std::vector<HostedCall>& into) {
 
 void CallMemory::count(const std::vector<HostedCall>& calls, Coverage& coverage) {
   constexpr std::size_t kMostKeys =
-      50'000;  // about as many outcomes fill a thread's memory (targets/hosted/worker.hpp)
+      50'000;  // about as many outcomes fill a thread's memory (modules/hosted/worker.hpp)
   coverage.hosted_calls += calls.size();
   for (const HostedCall& call : calls) {
     if (keys_.size() == kMostKeys) keys_.clear();

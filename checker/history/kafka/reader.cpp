@@ -3,7 +3,7 @@
 #include <charconv>
 #include <utility>
 
-#include "checker/history/jepsen_event.hpp"
+#include "checker/history/files/jepsen_event.hpp"
 #include "checker/history/kafka/history.hpp"
 #include "support/error.hpp"
 

@@ -3,7 +3,7 @@
 #include <array>
 #include <map>
 
-#include "checker/history/jepsen_event.hpp"
+#include "checker/history/files/jepsen_event.hpp"
 #include "checker/history/objects/objects.hpp"
 
 namespace parley::objects {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "checker/history/jepsen_event.hpp"
+#include "checker/history/files/jepsen_event.hpp"
 #include "support/error.hpp"
 
 namespace parley::txn {

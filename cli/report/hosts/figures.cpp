@@ -10,8 +10,8 @@
 #include "cli/report/units.hpp"
 #include "deploy/hosts/points.hpp"
 #include "deploy/hosts/run_checks.hpp"
-#include "experiment/sweeps/tables.hpp"
 #include "explain/views/html.hpp"
+#include "verbs/sweep/tables.hpp"
 
 namespace parley::cli::hosts {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "deploy/hosts/run_checks.hpp"
 #include "experiment/result.hpp"
-#include "experiment/sweeps/sweep.hpp"
 #include "explain/views/curves.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli::hosts {
 

@@ -9,13 +9,13 @@
 #include "cli/report/hosts/setting.hpp"
 #include "cli/report/page.hpp"
 #include "cli/report/plot.hpp"
-#include "experiment/command/verb_table.hpp"
-#include "experiment/sweeps/earlier_sweep.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "explain/views/frame.hpp"
 #include "explain/views/html.hpp"
 #include "explain/views/page_frame.hpp"
 #include "support/json_text.hpp"
+#include "verbs/command/verb_table.hpp"
+#include "verbs/sweep/earlier_sweep.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli::hosts {
 namespace {

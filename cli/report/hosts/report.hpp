@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "experiment/result.hpp"
-#include "experiment/sweeps/sweep.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli::hosts {
 

@@ -8,8 +8,8 @@
 #include "cli/report/hosts/figures.hpp"
 #include "deploy/hosts/offered_load.hpp"
 #include "deploy/hosts/points.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/modules/parameters_in_effect.hpp"
+#include "modules/instance.hpp"
+#include "modules/parameters_in_effect.hpp"
 
 namespace parley::cli::hosts {
 namespace {

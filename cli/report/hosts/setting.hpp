@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "experiment/sweeps/sweep.hpp"
+#include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli::hosts {
 

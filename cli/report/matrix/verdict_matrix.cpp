@@ -6,8 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "experiment/command/verb_table.hpp"
 #include "support/lenient_json.hpp"
+#include "verbs/command/verb_table.hpp"
 
 namespace parley::cli {
 namespace {

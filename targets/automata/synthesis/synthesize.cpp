@@ -5,14 +5,14 @@
 #include <string>
 #include <string_view>
 
-#include "checker/smt/synthesis.hpp"
+#include "checker/smt/synthesis/synthesis.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/verify/verify_models.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/text_file.hpp"
 #include "targets/automata/options.hpp"
 #include "targets/core/stop_guard.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
 namespace {

@@ -4,17 +4,17 @@
 #include <fmt/ranges.h>
 #include <fstream>
 
-#include "experiment/driver/crash_report.hpp"
-#include "experiment/driver/driver.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/read_traces.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "support/error.hpp"
 #include "targets/foreign/figures/history_edn.hpp"
 #include "targets/foreign/idle_faults.hpp"
 #include "targets/foreign/real_time/run.hpp"
 #include "targets/foreign/reason.hpp"
+#include "verbs/driver/crash_report.hpp"
+#include "verbs/driver/driver.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::foreign {
 namespace {

@@ -2,11 +2,11 @@
 // and report how often the finding recurs.
 #pragma once
 
-#include "experiment/driver/route.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "support/error.hpp"
 #include "targets/foreign/figures/record.hpp"
 #include "targets/foreign/protocol.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/driver/route.hpp"
 
 namespace parley::foreign {
 

@@ -4,10 +4,7 @@
 
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/run_campaign.hpp"
-#include "experiment/driver/crash_report.hpp"
-#include "experiment/engines/attack_summary.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/engines/read_traces.hpp"
+#include "modules/instance.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "targets/foreign/figures/history_edn.hpp"
 #include "targets/foreign/idle_faults.hpp"
@@ -15,6 +12,9 @@
 #include "targets/foreign/virtual_time/clients.hpp"
 #include "targets/foreign/virtual_time/pruning.hpp"
 #include "tracer/unmodelled.hpp"
+#include "verbs/attack/attack_summary.hpp"
+#include "verbs/driver/crash_report.hpp"
+#include "verbs/replay/read_traces.hpp"
 
 namespace parley::foreign {
 namespace {

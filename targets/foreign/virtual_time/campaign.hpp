@@ -2,8 +2,8 @@
 #pragma once
 
 #include "checker/campaign/options.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "targets/foreign/protocol.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::foreign {
 

@@ -2,12 +2,12 @@
 
 #include <chrono>
 
-#include "experiment/driver/crash_report.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "net/foreign/node_pool.hpp"
 #include "support/minimize.hpp"
 #include "targets/foreign/virtual_time/rehearsal.hpp"
 #include "targets/foreign/workloads/monitor.hpp"
+#include "verbs/driver/crash_report.hpp"
 
 namespace parley::foreign {
 namespace {

@@ -1,10 +1,10 @@
 // `load` on any experiment, and `up` on several hosts or over a sweep.
 #include "deploy/hosts/verbs.hpp"
 
-#include "deploy/cluster/store_history.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
+#include "deploy/history/store_history.hpp"
 #include "targets/protocol/up_finding.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 namespace {

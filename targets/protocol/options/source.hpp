@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "experiment/command/command.hpp"
+#include "verbs/command/command.hpp"
 
 namespace CLI {  // NOLINT(readability-identifier-naming): CLI11's
 class App;

@@ -4,13 +4,13 @@
 
 #include "checker/derive/cpp/integers.hpp"
 #include "checker/derive/cpp/lockstep.hpp"
-#include "experiment/engines/instance.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/probes.hpp"
-#include "experiment/modules/sanitizer.hpp"
+#include "modules/compiled/compile.hpp"
+#include "modules/installation.hpp"
+#include "modules/instance.hpp"
+#include "modules/loaded.hpp"
+#include "modules/probes.hpp"
+#include "modules/sanitizer.hpp"
 #include "support/contain.hpp"
-#include "targets/compiled/compile.hpp"
 #include "targets/protocol/proofs/symbolic_build.hpp"
 
 namespace parley::cli {

@@ -2,17 +2,17 @@
 #include <algorithm>
 
 #include "checker/derive/remote.hpp"
-#include "experiment/command/instances.hpp"
-#include "experiment/derive/explore_quorums.hpp"
-#include "experiment/derive/prove_handlers.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/findings.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/exploration/faulty_sets.hpp"
-#include "experiment/modules/hosted.hpp"
+#include "experiment/evidence.hpp"
 #include "experiment/readers/schedule_settings.hpp"
+#include "experiment/scope.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/proofs/verbs.hpp"
+#include "verbs/attack/findings.hpp"
+#include "verbs/command/instances.hpp"
+#include "verbs/core/hosted.hpp"
+#include "verbs/explore/faulty_sets.hpp"
+#include "verbs/verify/handlers/explore_quorums.hpp"
+#include "verbs/verify/handlers/prove_handlers.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,6 +1,6 @@
 #include "targets/protocol/proofs/lookups.hpp"
 
-#include "targets/compiled/cpp_tokens.hpp"
+#include "modules/compiled/cpp_tokens.hpp"
 #include "targets/protocol/proofs/code_outline.hpp"
 
 namespace parley::cli {

@@ -5,7 +5,7 @@
 #include <ranges>
 #include <utility>
 
-#include "targets/compiled/cpp_tokens.hpp"
+#include "modules/compiled/cpp_tokens.hpp"
 
 namespace parley::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "experiment/modules/tool.hpp"
-#include "targets/compiled/cpp_tokens.hpp"
+#include "modules/compiled/cpp_tokens.hpp"
+#include "modules/tool.hpp"
 
 namespace parley::cli {
 namespace {

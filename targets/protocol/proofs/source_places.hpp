@@ -5,7 +5,7 @@
 #include <map>
 
 #include "checker/derive/cpp/machine.hpp"
-#include "targets/compiled/source_folder.hpp"
+#include "modules/compiled/source_folder.hpp"
 
 namespace parley::cli {
 

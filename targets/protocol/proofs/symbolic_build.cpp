@@ -6,16 +6,16 @@
 #include <sys/wait.h>
 
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/tool.hpp"
-#include "experiment/modules/toolchain.hpp"
 #include "experiment/result.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/compiled/compile.hpp"
+#include "modules/compiled/enum_definitions.hpp"
+#include "modules/installation.hpp"
+#include "modules/tool.hpp"
+#include "modules/toolchain.hpp"
 #include "support/document_file.hpp"
 #include "support/error.hpp"
 #include "support/replace.hpp"
-#include "targets/compiled/compile.hpp"
-#include "targets/compiled/enum_definitions.hpp"
 #include "targets/protocol/proofs/lookups.hpp"
 #include "targets/protocol/proofs/unseen_access.hpp"
 
@@ -63,7 +63,7 @@ class SymbolicBuild {
     std::string includes = fmt::format("#include \"{}\"\n", folder_.protocol.string());
     for (const std::filesystem::path& file : folder_.sources)
       if (file != folder_.refinement) includes += fmt::format("#include \"{}\"\n", file.string());
-    std::string text = faults::read_file(installation().includes.front() / "targets/compiled/symbolic_module.cpp.in");
+    std::string text = faults::read_file(installation().includes.front() / "modules/compiled/symbolic_module.cpp.in");
     replace_all(text, "@NAME@", folder_.protocol.stem().string());
     replace_all(text, "@INCLUDES@", includes);
     return cache_.write(digest_of({text}) + ".cpp", text);

@@ -4,7 +4,7 @@
 #include <set>
 #include <sstream>
 
-#include "targets/compiled/cpp_tokens.hpp"
+#include "modules/compiled/cpp_tokens.hpp"
 #include "targets/protocol/proofs/operand_order.hpp"
 
 namespace parley::cli {

@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-#include "targets/compiled/cpp_tokens.hpp"
+#include "modules/compiled/cpp_tokens.hpp"
 
 namespace parley::cli {
 

@@ -1,18 +1,18 @@
 // `verify` on a protocol's own code (docs/handler-proofs.md).
 #include "checker/derive/remote.hpp"
-#include "experiment/command/experiment_of_command.hpp"
-#include "experiment/derive/prove_handlers.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/evidence.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/hosted.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/verify/verify_models.hpp"
+#include "experiment/scope.hpp"
+#include "modules/module.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/proofs/automaton_page.hpp"
 #include "targets/protocol/proofs/compiled_handlers.hpp"
 #include "targets/protocol/verbs.hpp"
 #include "targets/specs/options.hpp"
+#include "verbs/command/experiment_of_command.hpp"
+#include "verbs/core/hosted.hpp"
+#include "verbs/verify/handlers/prove_handlers.hpp"
+#include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
 namespace {

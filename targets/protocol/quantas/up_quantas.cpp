@@ -3,13 +3,13 @@
 #include <utility>
 
 #include "deploy/cluster/run_cluster.hpp"
-#include "experiment/sweeps/quantas/quantas.hpp"
-#include "experiment/sweeps/repetitions.hpp"
-#include "experiment/sweeps/run_sweep.hpp"
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
+#include "verbs/sweep/repetitions.hpp"
+#include "verbs/sweep/run_sweep.hpp"
 
 namespace parley::cli {
 

@@ -4,19 +4,19 @@
 #include <fmt/format.h>
 #include <ostream>
 
-#include "experiment/command/instances.hpp"
-#include "experiment/command/settle.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/findings.hpp"
-#include "experiment/engines/scope.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/system_calls.hpp"
-#include "experiment/scenarios/engines.hpp"
+#include "experiment/evidence.hpp"
+#include "experiment/scope.hpp"
 #include "explain/views/frame.hpp"
 #include "explain/views/trace_text.hpp"
+#include "modules/loaded.hpp"
+#include "modules/system_calls.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "protocols/core/lent_system.hpp"
 #include "targets/protocol/options.hpp"
+#include "verbs/attack/findings.hpp"
+#include "verbs/command/instances.hpp"
+#include "verbs/command/settle.hpp"
+#include "verbs/test/engines.hpp"
 
 namespace parley {
 namespace {

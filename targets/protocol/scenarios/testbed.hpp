@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/modules/module.hpp"
 #include "experiment/strength.hpp"
+#include "modules/module.hpp"
 
 namespace parley {
 

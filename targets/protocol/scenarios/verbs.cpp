@@ -2,15 +2,15 @@
 
 #include <set>
 
-#include "experiment/engines/scope.hpp"
-#include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/libraries.hpp"
-#include "experiment/modules/loaded.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/scenarios/engines.hpp"
-#include "experiment/scenarios/scenario_scope.hpp"
-#include "targets/search/search_route.hpp"
-#include "targets/source/same_job.hpp"
+#include "experiment/scope.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/libraries.hpp"
+#include "modules/loaded.hpp"
+#include "targets/core/search_route.hpp"
+#include "verbs/command/same_job.hpp"
+#include "verbs/test/engines.hpp"
+#include "verbs/test/scenario_scope.hpp"
 
 namespace parley::cli {
 namespace {

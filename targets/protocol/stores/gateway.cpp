@@ -2,10 +2,10 @@
 #include <fmt/format.h>
 #include <memory>
 
+#include "deploy/node/cluster_rules.hpp"
 #include "deploy/store/store_cluster.hpp"
-#include "experiment/node/cluster_rules.hpp"
-#include "net/store/http_gateway.hpp"
-#include "net/store/line_server.hpp"
+#include "net/store/gateway/http_gateway.hpp"
+#include "net/store/gateway/line_server.hpp"
 #include "net/tcp/listen.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/verbs.hpp"

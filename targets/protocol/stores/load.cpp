@@ -1,7 +1,7 @@
 // `load` without an experiment: on a store that runs already, or on a recorded history.
 #include "deploy/store/load.hpp"
 
-#include "deploy/cluster/store_history.hpp"
+#include "deploy/history/store_history.hpp"
 #include "targets/histories/check.hpp"
 #include "targets/protocol/verbs.hpp"
 

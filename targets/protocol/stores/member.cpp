@@ -6,10 +6,10 @@
 #include <map>
 
 #include "deploy/cluster/cluster_experiment.hpp"
+#include "deploy/runtime/first_start.hpp"
 #include "deploy/store/keys.hpp"
 #include "deploy/store/member_requests.hpp"
 #include "deploy/store/store_cluster.hpp"
-#include "experiment/node/first_start.hpp"
 #include "protocols/consensus/raft/member_registers.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/verbs.hpp"

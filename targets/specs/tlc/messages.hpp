@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "experiment/command/listener.hpp"
+#include "verbs/command/listener.hpp"
 
 namespace parley::cli::tlc {
 

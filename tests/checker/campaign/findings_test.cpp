@@ -4,7 +4,7 @@
 #include <stdexcept>
 
 #include "experiment/machine.hpp"
-#include "experiment/modules/hot_loops.hpp"
+#include "modules/hot_loops.hpp"
 #include "protocols/core/scratch.hpp"
 #include "support/error.hpp"
 #include "support/sanitized.hpp"

@@ -1,5 +1,5 @@
 // Faults and violations that come late in a run.
-#include "experiment/modules/hot_loops.hpp"
+#include "modules/hot_loops.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 
 namespace parley::faults::late {

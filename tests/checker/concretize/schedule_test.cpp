@@ -10,11 +10,11 @@
 
 #include "checker/conform/conform.hpp"
 #include "checker/smt/verify.hpp"
-#include "experiment/conformance/conform_trace.hpp"
-#include "experiment/modules/protocol_entry.hpp"
-#include "experiment/verify/model_schedule.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/conform/conform_trace.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/verify/model_schedule.hpp"
 
 namespace parley::cli {
 namespace {

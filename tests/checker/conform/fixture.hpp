@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "checker/conform/conform.hpp"
-#include "experiment/conformance/conform_trace.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "faults/mixed.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "support/error.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/conform/conform_trace.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::conform {
 

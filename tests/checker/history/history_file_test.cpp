@@ -1,9 +1,9 @@
 // What the history formats mean, and what they refuse.
-#include "checker/history/history_file.hpp"
+#include "checker/history/files/history_file.hpp"
 
 #include <gtest/gtest.h>
 
-#include "checker/history/edn.hpp"
+#include "checker/history/files/edn.hpp"
 #include "checker/history/kv_check.hpp"
 #include "checker/history/objects/objects.hpp"
 #include "support/error.hpp"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <gtest/gtest.h>
 
-#include "checker/history/history_file.hpp"
+#include "checker/history/files/history_file.hpp"
 #include "checker/history/violation.hpp"
 #include "protocols/core/random.hpp"
 

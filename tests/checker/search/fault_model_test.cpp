@@ -1,7 +1,7 @@
 // A campaign does all that its fault model allows, and nothing else: timing, ordered links and crashes within a step.
 #include <sstream>
 
-#include "experiment/modules/hot_loops.hpp"
+#include "modules/hot_loops.hpp"
 #include "net/world/replay.hpp"
 #include "tests/checker/search/toy.hpp"
 

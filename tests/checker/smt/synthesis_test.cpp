@@ -1,5 +1,5 @@
 // Thresholds of known algorithms are found again.
-#include "checker/smt/synthesis.hpp"
+#include "checker/smt/synthesis/synthesis.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>

@@ -4,16 +4,16 @@
 #include <gtest/gtest.h>
 
 #include "compat/cli/verbs.hpp"
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "experiment/traces/causality.hpp"
 #include "experiment/traces/typed_values.hpp"
 #include "explain/steps/cycle.hpp"
 #include "explain/tampering.hpp"
 #include "explain/views/trace_text.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
 #include "tests/cli/temp_folder.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::explain {
 namespace {

@@ -1,7 +1,7 @@
 // What a campaign without a finding says about the length of its runs.
 #include <gtest/gtest.h>
 
-#include "experiment/engines/attack_gaps.hpp"
+#include "verbs/attack/attack_gaps.hpp"
 
 namespace parley::cli {
 namespace {

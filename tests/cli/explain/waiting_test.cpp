@@ -1,11 +1,11 @@
 // What a client waits for, in a protocol with its own outputs and monitor.
 #include <gtest/gtest.h>
 
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/modules/protocol_entry.hpp"
 #include "explain/explanation.hpp"
 #include "explain/views/trace_text.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::explain {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "checker/history/history_file.hpp"
+#include "checker/history/files/history_file.hpp"
 #include "targets/foreign/figures/history_edn.hpp"
 #include "targets/foreign/run_plots.hpp"
 

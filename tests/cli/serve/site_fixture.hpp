@@ -10,9 +10,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "experiment/exploration/explore_plain.hpp"
-#include "experiment/modules/protocol_entry.hpp"
-#include "targets/serve/walk_site.hpp"
+#include "targets/core/walk/walk_site.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/explore/plain/explore_plain.hpp"
 
 namespace parley::cli {
 

@@ -5,8 +5,8 @@
 #include "cli/report/plot.hpp"
 #include "cli/report/sweep_layout.hpp"
 #include "experiment/result.hpp"
-#include "experiment/sweeps/tables.hpp"
 #include "tests/cli/serve/browser.hpp"
+#include "verbs/sweep/tables.hpp"
 
 namespace parley::cli {
 namespace {

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "experiment/engines/instance.hpp"
+#include "modules/instance.hpp"
 #include "net/world/trace.hpp"
 #include "tests/cli/serve/site_fixture.hpp"
 

@@ -1,8 +1,8 @@
 // The verb `simulate` gives the same result whatever the number of threads.
 #include <gtest/gtest.h>
 
-#include "experiment/modules/protocol_entry.hpp"
 #include "tests/cli/documents.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "net/store/admission_limit.hpp"
+#include "net/store/gateway/admission_limit.hpp"
 
 #include <deque>
 #include <gtest/gtest.h>

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "net/store/session_pool.hpp"
+#include "net/store/gateway/session_pool.hpp"
 
 namespace parley::store::test {
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 #include <map>
 
-#include "net/store/fenced_session.hpp"
+#include "net/store/gateway/fenced_session.hpp"
 #include "net/world/step.hpp"
 #include "protocols/consensus/hotstuff/hotstuff.hpp"
 #include "protocols/consensus/pbft/pbft.hpp"

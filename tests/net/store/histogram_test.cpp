@@ -1,5 +1,5 @@
 // The histogram against all values kept and sorted.
-#include "net/store/histogram.hpp"
+#include "net/store/load/histogram.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,5 +1,5 @@
 // Which request an HTTP request is, and how answers look.
-#include "net/store/http_request.hpp"
+#include "net/store/gateway/http_request.hpp"
 
 #include <gtest/gtest.h>
 #include <string>

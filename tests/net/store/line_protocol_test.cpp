@@ -1,5 +1,5 @@
 // What a line asks, and how answers are written.
-#include "net/store/line_protocol.hpp"
+#include "net/store/gateway/line_protocol.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -1,5 +1,5 @@
 // What is asked at what time, and what counts.
-#include "net/store/load.hpp"
+#include "net/store/load/load.hpp"
 
 #include <cmath>
 #include <gtest/gtest.h>
@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "net/store/load_signs.hpp"
+#include "net/store/load/load_signs.hpp"
 #include "tests/net/store/fake_session.hpp"
 
 namespace parley::store {

@@ -6,8 +6,8 @@
 #include <boost/asio/read_until.hpp>
 #include <boost/asio/write.hpp>
 
-#include "net/store/http_gateway.hpp"
-#include "net/store/line_server.hpp"
+#include "net/store/gateway/http_gateway.hpp"
+#include "net/store/gateway/line_server.hpp"
 #include "support/error.hpp"
 #include "tests/net/store/fake_session.hpp"
 #include "tests/net/tcp/mesh.hpp"

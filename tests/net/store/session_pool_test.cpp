@@ -1,5 +1,5 @@
 // Who gets which session, and what becomes of requests that are given up.
-#include "net/store/session_pool.hpp"
+#include "net/store/gateway/session_pool.hpp"
 
 #include <gtest/gtest.h>
 #include <string>

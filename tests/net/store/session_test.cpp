@@ -6,9 +6,9 @@
 
 #include "checker/history/linearizability.hpp"
 #include "checker/history/registers.hpp"
-#include "net/store/load.hpp"
+#include "net/store/gateway/session_pool.hpp"
+#include "net/store/load/load.hpp"
 #include "net/store/node_session.hpp"
-#include "net/store/session_pool.hpp"
 #include "net/world/replay.hpp"
 #include "protocols/consensus/hotstuff/hotstuff.hpp"
 #include "protocols/consensus/pbft/pbft.hpp"

@@ -5,7 +5,7 @@
 #include <set>
 #include <sys/stat.h>
 
-#include "experiment/node/cluster_rules.hpp"
+#include "deploy/node/cluster_rules.hpp"
 #include "net/tcp/await_name.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/file.hpp"

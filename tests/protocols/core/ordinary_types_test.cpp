@@ -2,7 +2,7 @@
 #include <chrono>
 #include <gtest/gtest.h>
 
-#include "experiment/modules/field_lists.hpp"
+#include "modules/field_lists.hpp"
 #include "parley/protocol.hpp"
 #include "protocols/core/digest_of.hpp"
 #include "protocols/core/erase.hpp"

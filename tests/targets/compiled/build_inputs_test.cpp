@@ -1,5 +1,5 @@
 // Everything that goes into a module: headers, the compiler, its environment and NDEBUG.
-#include "experiment/modules/toolchain.hpp"
+#include "modules/toolchain.hpp"
 #include "support/sanitized.hpp"
 #include "tests/cli/script_fixture.hpp"
 

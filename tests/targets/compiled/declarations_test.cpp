@@ -1,11 +1,11 @@
 // What a user's protocol declares about itself reaches deployments and engines.
 #include <gtest/gtest.h>
 
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/modules/protocol_entry.hpp"
-#include "experiment/node/cluster_rules.hpp"
+#include "deploy/node/cluster_rules.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
 #include "net/tcp/cluster.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::declarations {
 

@@ -1,11 +1,11 @@
 // Verdicts do not depend on the numbers of enumerators.
-#include "targets/compiled/enum_definitions.hpp"
+#include "modules/compiled/enum_definitions.hpp"
 
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
 #include "tests/cli/script_fixture.hpp"
 #include "tests/targets/compiled/status.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 namespace {

@@ -2,10 +2,10 @@
 // runs, since a finding of one is shrunk and replayed by the other.
 #include <gtest/gtest.h>
 
-#include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
-#include "experiment/modules/protocol_entry.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 namespace {

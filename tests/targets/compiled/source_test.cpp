@@ -1,6 +1,6 @@
 // parley new, --source and the installation. A compilation takes seconds, so each test checks several things.
-#include "experiment/modules/build_cache.hpp"
-#include "targets/compiled/source_folder.hpp"
+#include "modules/build_cache.hpp"
+#include "modules/compiled/source_folder.hpp"
 #include "tests/cli/script_fixture.hpp"
 
 namespace parley::cli {
@@ -143,7 +143,7 @@ TEST_F(OwnFolder, UnusableSourcesAreRefused) {
   expect_output(2, "chmod o+w cache; parley list --source two/one", "only you can write");
   expect_output(2, "echo text >text.so; parley list --source text.so", "expected a module");
   folder_.write("old.cpp",
-                "#include \"experiment/modules/export.hpp\"\n"
+                "#include \"modules/export.hpp\"\n"
                 "extern \"C\" const parley::cli::ModuleExport parley_module{\"0.0.1\"};\n");
   expect_output(2, "c++ -std=c++23 -I\"$SOURCE\" -fPIC -shared old.cpp -o old.so; parley list --source old.so",
                 "built for Parley 0.0.1");

@@ -3,7 +3,7 @@
 #include <fstream>
 
 #include "cli/run_command.hpp"
-#include "experiment/engines/scope.hpp"
+#include "experiment/scope.hpp"
 #include "targets/core/option_checks.hpp"
 #include "targets/kinds.hpp"
 

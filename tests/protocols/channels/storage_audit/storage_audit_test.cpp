@@ -2,7 +2,7 @@
 // what makes them succeed.
 #include <gtest/gtest.h>
 
-#include "experiment/engines/evidence.hpp"
+#include "experiment/evidence.hpp"
 #include "tests/cli/carry_out.hpp"
 
 namespace parley::cli {

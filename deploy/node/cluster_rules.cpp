@@ -1,0 +1,82 @@
+#include "deploy/node/cluster_rules.hpp"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <optional>
+
+#include "deploy/runtime/start_up.hpp"
+#include "experiment/experiment.hpp"
+#include "experiment/readers/parameters.hpp"
+#include "modules/catalog.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
+#include "net/tcp/cluster.hpp"
+
+namespace parley::tcp {
+namespace {
+
+std::uint64_t fault_bound_of(const Cluster& cluster) {
+  const std::size_t most = cluster.parameters.contains("stake") ? kMaxTotalStake : cluster.node_count - 1;
+  return std::min(most, cluster.parameters.value("t", std::size_t{0}));
+}
+
+// None if the protocol has no module. Parameters that it lacks are refused where the cluster is started, not here.
+std::optional<ErasedConfig> declared_config(const Cluster& cluster) {
+  if (cli::protocol_named(cluster.protocol) == nullptr) return std::nullopt;
+  nlohmann::json document{{"protocol", cluster.protocol}, {"n", cluster.node_count}, {"t", 0}};
+  if (!cluster.topology.is_null()) document["topology"] = cluster.topology;
+  cli::Experiment experiment = cli::parse_experiment(document, cluster.file);
+  const auto read = [&](const cli::ParameterType& type, void* config) {
+    for (const auto& [name, value] : cluster.parameters.items())
+      if (name != "t" && std::ranges::count(type.names, name) > 0) experiment.document["parameters"][name] = value;
+    cli::parameters_detail::read_object(experiment.parameters(), type, config, true);
+  };
+  return cli::loaded_module(cluster.protocol)
+      .configure({experiment.n, fault_bound_of(cluster), experiment.network.topology, read});
+}
+
+std::map<std::string_view, std::string> safe_values_by_protocol() {
+  std::map<std::string_view, std::string> all;
+  for (const cli::ProtocolSummary& protocol : cli::protocol_summaries()) {
+    if (cli::protocol_named(protocol.name) == nullptr) continue;
+    nlohmann::json values;
+    for (const UnsafeParameter& parameter : cli::loaded_module(protocol.name).table->unsafe)
+      if (parameter.is_unsafe == nullptr) values[std::string(parameter.name)] = cli::safe_value_of(parameter);
+    if (!values.empty()) all[protocol.name] = values.dump();
+  }
+  return all;
+}
+
+}  // namespace
+
+std::size_t quorum_of(const Cluster& cluster) {
+  const std::optional<ErasedConfig> config = declared_config(cluster);
+  return config ? declared_quorum<Erased>(*config)
+                : cluster.node_count - std::min<std::size_t>(cluster.node_count - 1, fault_bound_of(cluster));
+}
+
+StakeQuorum stake_quorum_of(const Cluster& cluster) {
+  const std::optional<ErasedConfig> config = declared_config(cluster);
+  if (!config || config->table().quorum != nullptr) return {};
+  const ServerWeights weights = server_weights(*config);
+  return {{weights.begin(), weights.end()}, 2 * std::reduce(weights.begin(), weights.end()) / 3 + 1};
+}
+
+std::span<const SafeValues> safe_values() {
+  static const auto texts = safe_values_by_protocol();
+  static const std::vector<SafeValues> rows = [] {
+    std::vector<SafeValues> views;
+    views.reserve(texts.size());
+    for (const auto& [protocol, text] : texts) views.push_back({protocol, text});
+    return views;
+  }();
+  return rows;
+}
+
+std::vector<std::string> unsafe_overrides(const Cluster& cluster) {
+  const std::optional<ErasedConfig> config = declared_config(cluster);
+  return cli::unsafe_settings(cluster, config ? &*config : nullptr);
+}
+
+}  // namespace parley::tcp

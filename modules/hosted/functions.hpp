@@ -1,0 +1,11 @@
+// Reads the functions whose coverage a program reports.
+#pragma once
+
+#include "modules/hosted/schema.hpp"
+#include "support/place.hpp"
+
+namespace parley::hosted {
+
+faults::ReportedFunction read_function(const faults::Place& place);
+
+}  // namespace parley::hosted

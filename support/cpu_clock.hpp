@@ -1,0 +1,29 @@
+// The CPU time of this process and its children, for budgets that are measured. Thread-safe.
+#pragma once
+
+#include <mutex>
+
+#include "verbs/driver/budget.hpp"
+
+namespace parley::driver {
+
+// A reading visits every process, so one serves for a while.
+class CpuClock {
+ public:
+  double read() {
+    constexpr double kPause = 0.1;
+    const std::lock_guard lock(mutex_);
+    if (steady_seconds() > read_at_ + kPause) {
+      seconds_ = std::max(seconds_, cpu_seconds_with_children());
+      read_at_ = steady_seconds();
+    }
+    return seconds_;
+  }
+
+ private:
+  std::mutex mutex_;
+  double read_at_ = 0;
+  double seconds_ = 0;
+};
+
+}  // namespace parley::driver

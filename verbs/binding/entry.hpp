@@ -1,0 +1,58 @@
+// Builds a registry entry from a protocol type. Declares the engines; their own headers define them.
+#pragma once
+
+#include <memory>
+#include <string_view>
+#include <type_traits>
+#include <variant>
+#include <vector>
+
+#include "modules/loaded.hpp"
+#include "net/store/has_sessions.hpp"
+#include "verbs/core/kill_outputs.hpp"
+#include "verbs/core/protocol_entry.hpp"
+#include "verbs/replay/project.hpp"
+#include "verbs/simulate/memory.hpp"
+#include "verbs/simulate/precision.hpp"
+
+namespace parley::cli {
+
+template <Process P>
+VerbResult simulate(const Experiment& experiment, const VerbOptions& verb);
+template <Process P>
+VerbResult explore(const Experiment& experiment, const VerbOptions& verb);
+template <Process P>
+std::unique_ptr<explore::Walk> walk(const Experiment& experiment, const VerbOptions& verb);
+template <Process P>
+VerbResult attack(const Experiment& experiment, const VerbOptions& verb);
+template <Process P>
+VerbResult replay(const Experiment& experiment, const world::Trace& trace);
+template <Process P>
+void complete(const Experiment& experiment, world::Trace& trace, std::size_t most_bytes);
+template <Process P>
+concretize::Schedule concretize_run(const Experiment& experiment, std::uint32_t faulty, const concretize::ModelRun& run,
+                                    const concretize::Limits& limits);
+template <Process P>
+int run_protocol_node(const Experiment& experiment, const NodeOptions& options);
+template <Process P>
+std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const Experiment& experiment,
+                                             const NodeOptions& options, store::Session::Callbacks callbacks);
+
+// What the texts of outputs begin with: the names of their types. Numbers have none.
+template <class... Outputs>
+std::vector<std::string_view> names_of(std::type_identity<std::variant<Outputs...>>) {
+  return {names::type_name<Outputs>()...};
+}
+template <class Output>
+std::vector<std::string_view> names_of(std::type_identity<Output>) {
+  if constexpr (std::is_class_v<Output>) return {names::type_name<Output>()};
+  return {};
+}
+
+// Also makes the protocol known to find_protocol.
+template <Process P>
+ProtocolEntry make_entry(std::string_view family) {
+  return register_module(describe_module<P>(family));
+}
+
+}  // namespace parley::cli

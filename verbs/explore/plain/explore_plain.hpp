@@ -1,0 +1,19 @@
+// Experiments over plain models: {"system": NAME, "parameters": {...}} instead of a protocol. They can be explored, and
+// what the explorer found can be replayed.
+#pragma once
+
+#include <memory>
+
+#include "checker/explore/walk.hpp"
+#include "experiment/experiment.hpp"
+#include "experiment/result.hpp"
+#include "verbs/core/protocol_entry.hpp"
+
+namespace parley::cli {
+
+// REQUIRES: experiment.is_plain. All throw InputError when the system or a parameter is unknown.
+VerbResult explore_plain(const Experiment& experiment, const VerbOptions& verb);
+VerbResult replay_plain(const Experiment& experiment, const world::Trace& trace);
+std::unique_ptr<explore::Walk> walk_plain(const Experiment& experiment);
+
+}  // namespace parley::cli
