@@ -10,8 +10,8 @@ function(parley_benchmarks suffix)
     get_filename_component(name ${source} NAME_WE)
     add_executable(${name}${suffix} ${source})
     target_compile_options(${name}${suffix} PRIVATE ${ARGN})
-    target_link_libraries(${name}${suffix} PRIVATE parley_options parley_catalog PkgConfig::openssl benchmark::benchmark
-                                                   benchmark::benchmark_main)
+    target_link_libraries(${name}${suffix} PRIVATE parley_catalog parley_plugins parley_options PkgConfig::openssl
+                                                   benchmark::benchmark benchmark::benchmark_main)
     add_dependencies(benchmarks${suffix} ${name}${suffix})
   endforeach()
   if(isal_FOUND)

@@ -2,6 +2,7 @@
 
 #include "cli/console/console.hpp"
 #include "cli/output.hpp"
+#include "cli/report/hosts/plugin.hpp"
 #include "cli/source_tools.hpp"
 #include "cli/verbs/verbs.hpp"
 #include "deploy/cluster/run_node.hpp"
@@ -20,7 +21,7 @@ using Run = int (*)(const Command&, const std::atomic<bool>& stop);
 // All other verbs are those of a target.
 constexpr std::pair<std::string_view, Run> kVerbsWithoutTarget[] = {
     {"agent",
-     [](const Command& command, const auto& stop) { return run_agent(command, command.own<HostsCommand>(), stop); }},
+     [](const Command& command, const auto& stop) { return plugin<HostsPlugin>().agent(command, command.own<HostsCommand>(), stop); }},
     {"doctor", [](const Command& command, const auto& /*stop*/) { return run_doctor(command); }},
     {"keygen", [](const Command& command, const auto& /*stop*/) { return run_keygen(command); }},
     {"list", run_list},

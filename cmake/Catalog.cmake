@@ -4,7 +4,6 @@
 #   studies/<name>/study.hpp
 set_property(GLOBAL PROPERTY PARLEY_INCLUDE_DIR ${PROJECT_SOURCE_DIR})
 set_property(GLOBAL PROPERTY PARLEY_RELEASE ${PROJECT_VERSION})
-set(PARLEY_MODULE_DIR ${PROJECT_BINARY_DIR}/modules)
 file(MAKE_DIRECTORY ${PARLEY_MODULE_DIR})
 # Specialised loops triple a module's compile time, so by default only the protocols that are run at scale have them.
 set(PARLEY_HOT_LOOPS "bracha|raft|pbft|hotstuff|gossip|chord|kademlia|nakamoto|masked_sum"
@@ -58,10 +57,11 @@ list(REMOVE_DUPLICATES units)
 # Building the program touches `epoch` when a source has changed. The program uses a file of the module folder only if
 # its stamp is no older, and otherwise builds `target` (modules/installation.cpp).
 file(GLOB_RECURSE engine_headers CONFIGURE_DEPENDS support/*.hpp gpu/*.hpp faults/*.hpp net/*.hpp checker/*.hpp
-     experiment/*.hpp explain/*.hpp deploy/*.hpp targets/*.hpp models/*.hpp cli/*.hpp tracer/*.hpp)
+     experiment/*.hpp modules/*.hpp verbs/*.hpp explain/*.hpp deploy/*.hpp targets/*.hpp models/*.hpp cli/*.hpp
+     tracer/*.hpp)
 file(GLOB refinement_files CONFIGURE_DEPENDS models/refinements/*.[ch]pp)
 # The sources are in a depfile, since CMake would trace DEPENDS again for every module, which takes many seconds.
-set(inputs ${catalog_files} ${deferred_sources})
+set(inputs ${catalog_files} ${plugin_sources})
 list(TRANSFORM inputs PREPEND ${PROJECT_SOURCE_DIR}/)
 set(rule ${PARLEY_MODULE_DIR}/epoch: ${inputs} ${engine_headers} ${refinement_files})
 list(TRANSFORM rule REPLACE "[ #]" "\\\\\\0")
@@ -69,7 +69,7 @@ list(JOIN rule " " rule)
 file(CONFIGURE OUTPUT ${PARLEY_MODULE_DIR}/epoch.d CONTENT "@rule@\n" @ONLY)
 file(CONFIGURE OUTPUT ${PARLEY_MODULE_DIR}/inputs CONTENT "${PARLEY_ONLY} ${PARLEY_HOT_LOOPS}")
 add_custom_command(OUTPUT ${PARLEY_MODULE_DIR}/epoch COMMAND ${CMAKE_COMMAND} -E touch ${PARLEY_MODULE_DIR}/epoch
-                   DEPENDS ${PARLEY_MODULE_DIR}/epoch.d ${PARLEY_MODULE_DIR}/inputs ${PARLEY_PROGRAM_LIBRARY}
+                   DEPENDS ${PARLEY_MODULE_DIR}/epoch.d ${PARLEY_MODULE_DIR}/inputs parley_library
                    DEPFILE ${PARLEY_MODULE_DIR}/epoch.d VERBATIM)
 add_custom_target(parley_epoch DEPENDS ${PARLEY_MODULE_DIR}/epoch)
 add_custom_target(parley_modules)
@@ -88,21 +88,10 @@ function(parley_on_first_use target built file)
                                             ARCHIVE_OUTPUT_DIRECTORY ${PARLEY_MODULE_DIR})
 endfunction()
 
-if(PROJECT_IS_TOP_LEVEL)
-  foreach(name ${PARLEY_DEFERRED})
-    add_library(part_${name} MODULE)
-    set_target_properties(part_${name} PROPERTIES PREFIX "" LINK_OPTIONS "${PARLEY_LINK_OPTIONS}")
-    target_link_libraries(part_${name} PRIVATE parley_part_${name} parley_starter parley_options)
-    parley_on_first_use(module_part_${name} part_${name} part_${name}.so)
-  endforeach()
-  target_link_libraries(part_hosts PRIVATE parley_part_stores)
-  target_link_libraries(part_servers PRIVATE parley_part_foreign)
-  foreach(name foreign hosts servers stores)
-    target_link_libraries(part_${name} PRIVATE parley_part_histories)
-  endforeach()
-  target_link_libraries(part_specs PRIVATE parley_part_extras)
-  target_link_libraries(part_released_verbs PRIVATE parley_part_mappings parley_part_first_order)
-endif()
+foreach(name ${PARLEY_PLUGINS})
+  parley_on_first_use(module_plugin_${name} plugin_${name} plugin_${name}.so)
+  set_property(GLOBAL APPEND PROPERTY PARLEY_MODULES plugin_${name})
+endforeach()
 
 # ./run builds Bracha's broadcast alone, which is quicker without precompiled headers.
 function(parley_compile_unit target level)
@@ -155,7 +144,7 @@ function(parley_built_in_module file kind name family optimize)
     parley_unit_of(unit ${header})
     list(APPEND libraries ${libraries_${unit}})
   endforeach()
-  target_link_libraries(${target} PRIVATE ${libraries} ${PARLEY_PROGRAM_LIBRARY})
+  target_link_libraries(${target} PRIVATE ${libraries} parley_library)
   if(kind STREQUAL "study")
     parley_compile_unit(${target} cold)
   else()
@@ -198,7 +187,7 @@ function(parley_built_in_probe unit name)
   set_property(TARGET ${target} PROPERTY COMPILE_OPTIONS ${options} -fprofile-dir=/nonexistent)
   string(REPLACE CCACHE_SLOPPINESS= CCACHE_SLOPPINESS=gcno_cwd, launcher "${CMAKE_CXX_COMPILER_LAUNCHER}")
   set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER ${launcher})
-  target_link_libraries(${target} PRIVATE ${libraries_${unit}} ${PARLEY_PROGRAM_LIBRARY})
+  target_link_libraries(${target} PRIVATE ${libraries_${unit}} parley_library)
   parley_compile_unit(${target} probe)
   parley_on_first_use(probe_${name} ${target} ${name}.probe.so)
   set_property(GLOBAL APPEND PROPERTY PARLEY_MODULES ${target})
@@ -226,8 +215,7 @@ foreach(unit ${units})
     parley_built_in_table(table ${unit} ${name})
     parley_built_in_module(${name} protocol ${name} ${family} ${optimize} ${headers} ${table})
     # The library comes again, since GNU ld has dropped it if nothing before the table needed it.
-    target_link_libraries(parley_module_${name} PRIVATE parley_table_${name}
-                                                        $<TARGET_LINKER_FILE:${PARLEY_PROGRAM_LIBRARY}>)
+    target_link_libraries(parley_module_${name} PRIVATE parley_table_${name} $<TARGET_LINKER_FILE:parley_library>)
     if(${PROJECT_SOURCE_DIR}/models/refinements/${name}.cpp IN_LIST refinement_files)
       target_sources(parley_module_${name} PRIVATE models/refinements/${name}.cpp)
     endif()

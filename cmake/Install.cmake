@@ -49,10 +49,8 @@ function(parley_write_settings file)
 endfunction()
 
 parley_write_settings(${PROJECT_BINARY_DIR}/parley.json DATA ${PROJECT_SOURCE_DIR}
-                      INCLUDES ${PROJECT_SOURCE_DIR} released
+                      INCLUDES ${PROJECT_SOURCE_DIR}
                       BUILD ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR} --target)
-file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/whole)
-file(CREATE_LINK ../parley.json ${PROJECT_BINARY_DIR}/whole/parley.json SYMBOLIC)
 add_library(Parley::protocols ALIAS parley_catalog)
 if(NOT PROJECT_IS_TOP_LEVEL)
   return()
@@ -72,14 +70,13 @@ set_target_properties(parley_python_native PROPERTIES INSTALL_RPATH "$ORIGIN/../
 if(TARGET parley_tracer)
   set_target_properties(parley_tracer PROPERTIES INSTALL_RPATH "$ORIGIN/../system")
 endif()
-set_target_properties(${modules} PROPERTIES INSTALL_RPATH "$ORIGIN/..")
+set_target_properties(${modules} PROPERTIES INSTALL_RPATH "$ORIGIN;$ORIGIN/..;$ORIGIN/../system")
 set_target_properties(parley parley_library parley_runtime ${modules} PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
 install(TARGETS parley parley_library parley_runtime EXPORT ParleyTargets DESTINATION ${private_dir}
         INCLUDES DESTINATION ${include_dir})
 if(PARLEY_WITH_STUDIES)
   parley_take(study_modules modules parley_module_study_)
   install(TARGETS ${study_modules} DESTINATION ${private_dir}/modules COMPONENT studies)
-  install(DIRECTORY studies DESTINATION ${include_dir} COMPONENT studies FILES_MATCHING PATTERN *.hpp)
 endif()
 install(TARGETS ${modules} ${PARLEY_PROTOCOL_LIBRARIES} DESTINATION ${private_dir}/modules)
 get_property(notes GLOBAL PROPERTY PARLEY_COVERAGE_NOTES)
@@ -94,9 +91,8 @@ if(TARGET parley_cuda)
 endif()
 install(FILES ${PROJECT_BINARY_DIR}/package/parley.json DESTINATION ${private_dir})
 install(FILES ${PROJECT_BINARY_DIR}/package/parley DESTINATION bin)
-install(DIRECTORY support gpu protocols models faults tracer net checker experiment explain deploy targets cli compat
-        parley ${PROJECT_BINARY_DIR}/released/
-        DESTINATION ${include_dir} FILES_MATCHING PATTERN *.hpp PATTERN *_module.cpp.in PATTERN tests EXCLUDE)
+install(CODE "set(source_dir [[${PROJECT_SOURCE_DIR}]])\nset(include_dir ${include_dir})")
+install(SCRIPT cmake/InstallHeaders.cmake)
 # Explanations quote the handlers.
 install(DIRECTORY protocols DESTINATION ${include_dir} FILES_MATCHING PATTERN *.cpp PATTERN core EXCLUDE
         PATTERN tests EXCLUDE)
@@ -107,7 +103,12 @@ install(DIRECTORY examples DESTINATION share/parley USE_SOURCE_PERMISSIONS PATTE
 install(FILES python/parley_client.py python/parley_node.py python/parley_workload.py python/pyproject.toml
         DESTINATION share/parley/python)
 install(DIRECTORY python/parley DESTINATION share/parley/python PATTERN __pycache__ EXCLUDE)
-install(DIRECTORY cpp go rust DESTINATION share/parley PATTERN target EXCLUDE)
+install(DIRECTORY kits DESTINATION share/parley PATTERN target EXCLUDE)
+# Users' projects name a kit by this shorter path.
+foreach(kit cpp go rust)
+  file(CREATE_LINK kits/${kit} ${PROJECT_BINARY_DIR}/package/${kit} SYMBOLIC)
+  install(FILES ${PROJECT_BINARY_DIR}/package/${kit} DESTINATION share/parley)
+endforeach()
 install(DIRECTORY docs DESTINATION share/doc/parley)
 install(FILES README.md CHANGELOG.md LICENSE DESTINATION share/doc/parley)
 # Debian has CaDiCaL only as a static library, so ours contains it.
@@ -118,7 +119,7 @@ install(FILES tools/completion.sh DESTINATION share/bash-completion/completions 
 
 set(man_page ${PROJECT_BINARY_DIR}/package/parley.1)
 add_custom_command(OUTPUT ${man_page} COMMAND ${PROJECT_SOURCE_DIR}/tools/man_page.sh $<TARGET_FILE:parley> ${man_page}
-                   DEPENDS parley parley_starter tools/man_page.sh VERBATIM)
+                   DEPENDS parley parley_library tools/man_page.sh VERBATIM)
 install(FILES ${man_page} DESTINATION share/man/man1)
 # Everything that is installed, without the tests.
 add_custom_target(parley_dist ALL DEPENDS ${man_page})

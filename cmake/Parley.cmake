@@ -24,7 +24,7 @@ function(parley_compile_as target level)
     target_compile_options(${target} PRIVATE -D_GLIBCXX_ASSERTIONS)
   endif()
   # Without inlining, a sanitizer checks each temporary of each small function, and long searches take hours.
-  if(PARLEY_SANITIZE AND level MATCHES "hot|warm" AND NOT "DEFERRED" IN_LIST ARGN)
+  if(PARLEY_SANITIZE AND level MATCHES "hot|warm" AND NOT "PLUGIN" IN_LIST ARGN)
     target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
   endif()
   if(level STREQUAL "test")

@@ -129,7 +129,7 @@ function(_parley_module target file kind NAME FAMILY optimize)
     string(APPEND INCLUDES "#include \"${header}\"\n")
   endforeach()
   set(source ${CMAKE_CURRENT_BINARY_DIR}/generated/${file}_module.cpp)
-  configure_file(${root}/targets/compiled/${kind}_module.cpp.in ${source} @ONLY)
+  configure_file(${root}/modules/compiled/${kind}_module.cpp.in ${source} @ONLY)
   add_library(${target} MODULE ${source})
   set_target_properties(${target} PROPERTIES PREFIX "" OUTPUT_NAME ${file} DEFINE_SYMBOL "")
   # A module keeps its own copy of everything it defines, whatever the program or another module calls alike.

@@ -1,7 +1,7 @@
 # How test programs are put together (docs/building.md). A test's labels are the targets that ./test builds for it, and
 # `quick` if it belongs to the quick tier.
 include(${CMAKE_CURRENT_LIST_DIR}/TestNeeds.cmake)
-list(TRANSFORM PARLEY_DEFERRED PREPEND module_part_ OUTPUT_VARIABLE PARLEY_PART_MODULES)
+list(TRANSFORM PARLEY_PLUGINS PREPEND module_plugin_ OUTPUT_VARIABLE PARLEY_PLUGIN_MODULES)
 
 # parley_add_test(name COMMAND word... NEEDS target...)
 function(parley_add_test name)
@@ -120,8 +120,8 @@ function(parley_test_program name)
     if(tests/cli/program.hpp IN_LIST reached)
       parley_named_modules(modules ${source})
       list(APPEND needs parley ${modules})
-      if(parley_library IN_LIST ARG_LINKS)  # so they are compiled anyway
-        list(APPEND needs ${PARLEY_PART_MODULES})
+      if(parley_plugins IN_LIST ARG_LINKS)  # so they are compiled anyway
+        list(APPEND needs ${PARLEY_PLUGIN_MODULES})
       endif()
     elseif(ARG_LINKS)
       list(APPEND needs parley_epoch)  # by which first use tells an outdated module

@@ -6,7 +6,7 @@ if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_
 endif()
 
 add_library(parley_options INTERFACE)
-target_include_directories(parley_options INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released)
+target_include_directories(parley_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_compile_definitions(parley_options INTERFACE PARLEY_VERSION="${PROJECT_VERSION}")
 target_link_libraries(parley_options INTERFACE Boost::headers nlohmann_json::nlohmann_json fmt::fmt PkgConfig::sodium
                                                pugixml::pugixml PkgConfig::yaml PkgConfig::zlib parley_z3

@@ -1,5 +1,5 @@
 # The program that runs unchanged nodes and servers (tracer/). It lies among the modules, and a
-# checkout builds it with the part that starts it.
+# checkout builds it with the plugin that starts it.
 pkg_check_modules(seccomp IMPORTED_TARGET libseccomp>=2.5)
 if(NOT seccomp_FOUND)
   return()
@@ -16,11 +16,7 @@ add_executable(parley_tracer EXCLUDE_FROM_ALL ${compiled})
 parley_compile_as(parley_tracer cold NO_PRECOMPILED)
 target_link_libraries(parley_tracer PRIVATE PkgConfig::seccomp)
 set_target_properties(parley_tracer PROPERTIES OUTPUT_NAME parley-tracer RUNTIME_OUTPUT_DIRECTORY ${PARLEY_MODULE_DIR})
-add_dependencies(parley_library parley_tracer)
-if(PROJECT_IS_TOP_LEVEL)
-  add_dependencies(module_part_foreign parley_tracer)
-  add_dependencies(module_part_servers parley_tracer)
-endif()
+add_dependencies(plugin_foreign parley_tracer)
 if(NOT has_virtual_time)
   return()
 endif()

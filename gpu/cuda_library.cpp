@@ -48,10 +48,8 @@ const Loaded& loaded() {
 std::string find_cuda_library() {
   std::error_code error;
   std::vector folders{std::filesystem::read_symlink("/proc/self/exe", error).parent_path()};
-  if (Dl_info own{}; dladdr(reinterpret_cast<void*>(&load), &own) != 0) {
-    const std::filesystem::path folder = std::filesystem::canonical(own.dli_fname, error).parent_path();
-    folders.push_back(folder.filename() == "whole" ? folder.parent_path() : folder);  // see cmake/Library.cmake
-  }
+  if (Dl_info own{}; dladdr(reinterpret_cast<void*>(&load), &own) != 0)
+    folders.push_back(std::filesystem::canonical(own.dli_fname, error).parent_path());
   for (const std::filesystem::path& folder : folders)
     if (!folder.empty() && std::filesystem::exists(folder / kCudaLibraryFile, error)) return folder / kCudaLibraryFile;
   return {};

@@ -25,8 +25,7 @@ Installation read_installation() {
   if (dladdr(&build_notes_silenced, &self) == 0) throw EnvironmentError("cannot locate Parley's library");
   Installation found;
   found.library = std::filesystem::canonical(self.dli_fname);
-  // A build tree has two libraries (cmake/Library.cmake); one reaches the settings through a link.
-  const std::filesystem::path folder = weakly_canonical(found.library.parent_path() / "parley.json").parent_path();
+  const std::filesystem::path folder = found.library.parent_path();
   const nlohmann::json document = read_json_file(folder / "parley.json");
   const Place root(document, folder / "parley.json");
   found.modules = folder / "modules";

@@ -8,25 +8,26 @@
 #include <mutex>
 
 #include "modules/catalog.hpp"
+#include "modules/field_lists.hpp"
 #include "modules/installation.hpp"
 #include "modules/libraries.hpp"
 #include "modules/module.hpp"
 #include "modules/probes.hpp"
 #include "modules/sanitizer.hpp"
+#include "modules/signed_statements.hpp"
 #include "modules/study_entry.hpp"
 #include "modules/system_calls.hpp"
 #include "support/error.hpp"
-#include "verbs/core/hosted.hpp"
-#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 namespace {
 
 struct LoadedProtocol {
   ProtocolModule described;
-  ProtocolEntry entry;
   std::filesystem::path file;  // empty if it is linked into the program
   bool is_users = false;
+
+  std::string_view name() const { return described.table->facts.name; }
 };
 
 // Process-wide, as the loaded libraries are. Lists keep references valid.
@@ -35,7 +36,7 @@ std::list<LoadedProtocol> loaded_protocols;
 std::list<StudyEntry> loaded_studies;
 std::vector<std::string> compared_protocols;
 std::map<std::filesystem::path, std::string> user_source_identities;
-std::optional<HostedProtocol> loaded_hosted;
+std::optional<std::string> hosted_code;
 
 template <class Part>
 Part open_module(const std::filesystem::path& file, Part ModuleExport::*part) {
@@ -61,15 +62,17 @@ ProtocolModule open_protocol(const std::filesystem::path& file) {
 }
 
 const LoadedProtocol& keep_protocol(const ProtocolModule& described, const std::filesystem::path& file, bool is_users) {
+  check_field_lists(*described.table);
+  check_signed_statements(*described.table);
   const std::lock_guard lock(modules_mutex);
   return *loaded_protocols.insert(is_users ? loaded_protocols.begin() : loaded_protocols.end(),
-                                  {described, entry_of(described), file, is_users});
+                                  {described, file, is_users});
 }
 
 const LoadedProtocol* find_loaded(std::string_view name) {
   const std::lock_guard lock(modules_mutex);
   for (const LoadedProtocol& loaded : loaded_protocols)
-    if (loaded.entry.name == name) return &loaded;
+    if (loaded.name() == name) return &loaded;
   return nullptr;
 }
 
@@ -110,19 +113,15 @@ const ProtocolModule& keep_user_module(const std::filesystem::path& file,
   return keep_protocol(described, std::filesystem::absolute(file), true).described;
 }
 
-void keep_hosted(const HostedProtocol& hosted, const std::filesystem::path& file) {
+const ProtocolModule& keep_hosted_module(const ProtocolModule& described, const std::filesystem::path& file,
+                                         std::string code) {
   const std::lock_guard lock(modules_mutex);
-  loaded_hosted = hosted;
-  keep_protocol(*hosted.module, std::filesystem::absolute(file), true);
-  hosted.guard(loaded_protocols.front().entry);
+  hosted_code = std::move(code);
+  return keep_protocol(described, std::filesystem::absolute(file), true).described;
 }
 
 std::string_view user_protocol() {
-  return loaded_protocols.front().entry.name;
-}
-
-const HostedProtocol* hosted_protocol() {
-  return loaded_hosted ? &*loaded_hosted : nullptr;
+  return loaded_protocols.front().name();
 }
 
 bool has_user_source_changed() {
@@ -131,11 +130,11 @@ bool has_user_source_changed() {
                              [](const auto& file) { return file_identity(file.first) != file.second; });
 }
 
-const ProtocolEntry& register_module(const ProtocolModule& described) {
-  return keep_protocol(described, {}, true).entry;
+const ProtocolModule& keep_linked_module(const ProtocolModule& described) {
+  return keep_protocol(described, {}, true).described;
 }
 
-const ProtocolEntry* protocol_named(std::string_view name) {
+const ProtocolModule* module_named(std::string_view name) {
   const std::lock_guard lock(modules_mutex);
   if (find_loaded(name) == nullptr && lists(installation().protocols, name)) load_built_in(name);
   if (find_loaded(name) == nullptr) {  // kName may differ from the name of the folder
@@ -143,7 +142,7 @@ const ProtocolEntry* protocol_named(std::string_view name) {
       if (summary.name == name) load_built_in(summary.file);
   }
   const LoadedProtocol* loaded = find_loaded(name);
-  return loaded == nullptr ? nullptr : &loaded->entry;
+  return loaded == nullptr ? nullptr : &loaded->described;
 }
 
 const ProtocolModule& loaded_module(std::string_view name) {
@@ -180,15 +179,15 @@ std::string libraries_of_protocol(std::string_view protocol) {
 std::string code_identity(std::string_view protocol) {
   const LoadedProtocol* loaded = find_loaded(protocol);
   const bool has_file = loaded != nullptr && !loaded->file.empty();
-  if (has_file && loaded->is_users && loaded_hosted) return file_identity(installation().library) + loaded_hosted->code;
+  if (has_file && loaded->is_users && hosted_code) return file_identity(installation().library) + *hosted_code;
   return file_identity(installation().library) + file_identity(has_file ? loaded->file : "/proc/self/exe");
 }
 
 std::vector<ProtocolSummary> protocol_summaries() {
   const std::lock_guard lock(modules_mutex);
   std::vector<ProtocolSummary> all;
-  for (const auto& [described, entry, file, is_users] : loaded_protocols)
-    if (is_users) all.push_back({entry.name, entry.family, {}, entry.models, entry.no_model});
+  for (const auto& [described, file, is_users] : loaded_protocols)
+    if (is_users) all.push_back({described.table->facts.name, described.family, {}, described.models, described.no_model});
   for (const ProtocolSummary& summary : built_in_catalog().protocols)
     if (std::ranges::find(all, summary.name, &ProtocolSummary::name) == all.end()) all.push_back(summary);
   return all;
@@ -198,16 +197,7 @@ std::span<const StudySummary> study_summaries() {
   return built_in_catalog().studies;
 }
 
-const std::vector<ProtocolEntry>& registry() {
-  static const std::vector<ProtocolEntry> entries = [] {
-    std::vector<ProtocolEntry> all;
-    for (const ProtocolSummary& summary : protocol_summaries()) all.push_back(*protocol_named(summary.name));
-    return all;
-  }();
-  return entries;
-}
-
-const ProtocolEntry& find_protocol(const Experiment& experiment) {
+const ProtocolModule& find_module(const Experiment& experiment) {
   if (experiment.is_plain)
     experiment.place().require("system").fail("expected a protocol; a plain model can be explored and replayed only");
   if (experiment.is_study)
@@ -216,14 +206,14 @@ const ProtocolEntry& find_protocol(const Experiment& experiment) {
   // Otherwise a verdict on a built-in protocol could be taken for one on the user's code.
   if (!user_module_arguments().empty()) {
     const std::lock_guard lock(modules_mutex);
-    const std::string_view own = loaded_protocols.front().entry.name;
+    const std::string_view own = user_protocol();
     if (own != experiment.protocol &&
         !(lists(compared_protocols, own) && lists(compared_protocols, experiment.protocol)))
       experiment.place()
           .require("protocol")
           .fail(fmt::format("expected {}, the protocol of --source, found \"{}\"", own, experiment.protocol));
   }
-  if (const ProtocolEntry* entry = protocol_named(experiment.protocol)) return *entry;
+  if (const ProtocolModule* found = module_named(experiment.protocol)) return *found;
   std::vector<std::string_view> known;
   for (const ProtocolSummary& summary : protocol_summaries()) known.push_back(summary.name);
   experiment.place()

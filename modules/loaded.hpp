@@ -9,16 +9,17 @@
 
 namespace parley::cli {
 
-struct HostedProtocol;
-struct ProtocolEntry;
+struct Experiment;
 struct ProtocolModule;
 
 // Loads the user's protocol, which replaces a built-in one of the same name. Throws InputError.
 const ProtocolModule& keep_user_module(const std::filesystem::path& file,
                                        const std::vector<std::filesystem::path>& sources = {});
-void keep_hosted(const HostedProtocol& hosted, const std::filesystem::path& file);
+// The same for a protocol that the program in `file` runs. `code` changes whenever that program's source does.
+const ProtocolModule& keep_hosted_module(const ProtocolModule& described, const std::filesystem::path& file,
+                                         std::string code);
 // The same for a protocol that is linked into the program.
-const ProtocolEntry& register_module(const ProtocolModule& described);
+const ProtocolModule& keep_linked_module(const ProtocolModule& described);
 
 // Whether its sources were edited since. They then neither show nor instrument the loaded code.
 bool has_user_source_changed();
@@ -27,22 +28,21 @@ bool has_user_source_changed();
 std::string_view user_protocol();
 
 // Null if there is none.
-const ProtocolEntry* protocol_named(std::string_view name);
+const ProtocolModule* module_named(std::string_view name);
+// Throws InputError at /protocol, naming the known ones.
+const ProtocolModule& find_module(const Experiment& experiment);
 
 // The arguments that make a child process load the same user module.
 std::vector<std::string> user_module_arguments();
 // The same for a process that runs `protocol`: none if that is not the user's.
 std::vector<std::string> user_module_arguments(std::string_view protocol);
 
-// The protocols of a sweep. If the user's is one of them, find_protocol accepts the others beside it.
+// The protocols of a sweep. If the user's is one of them, find_module accepts the others beside it.
 void compare_protocols(std::vector<std::string> names);
 
 // Changes whenever the code that runs this protocol does.
 std::string code_identity(std::string_view protocol);
 // digest_of_libraries() of a user's module or program; empty for any other protocol.
 std::string libraries_of_protocol(std::string_view protocol);
-
-// The verbs of a module, bound to the generic engines.
-ProtocolEntry entry_of(const ProtocolModule& described);
 
 }  // namespace parley::cli

@@ -1,11 +1,14 @@
 // The CPU time of this process and its children, for budgets that are measured. Thread-safe.
 #pragma once
 
+#include <algorithm>
 #include <mutex>
 
-#include "verbs/driver/budget.hpp"
-
 namespace parley::driver {
+
+// Of this process and all its descendants, ended or not.
+double cpu_seconds_with_children();
+double steady_seconds();
 
 // A reading visits every process, so one serves for a while.
 class CpuClock {

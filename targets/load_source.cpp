@@ -60,7 +60,7 @@ std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& 
   if (!exists(source)) throw InputError(source.string(), "", "cannot open it: no such file");
   if (is_cpp_source(source)) return std::nullopt;
   const std::filesystem::path folder = is_directory(source) ? source : absolute(source).parent_path();
-  if (const InputKind* kind = kind_of_input(source); kind != nullptr && kind->kit == "cpp")
+  if (const InputKind* kind = kind_of_input(source); kind != nullptr && kind->kit == "kits/cpp")
     return built_by_cmake(folder, source);
   if (is_directory(source))
     if (auto file = python_protocol_in(source)) return file;
@@ -85,7 +85,7 @@ void load_user_module(const std::filesystem::path& file, const std::filesystem::
 }
 
 void load_user_source(const std::filesystem::path& source, const BuildOptions& options) {
-  if (const auto hosted = hosted_source(source)) return keep_hosted(host_protocol(*hosted), *hosted);
+  if (const auto hosted = hosted_source(source)) return keep_hosted(plugin<HostedPlugin>().host(*hosted), *hosted);
   const std::filesystem::path file = module_of_source(source, options);
   std::vector<std::filesystem::path> files;
   if (std::filesystem::is_directory(source)) {

@@ -287,9 +287,9 @@ find_program(PARLEY_GO go)
 if(PARLEY_GO AND EXISTS /usr/share/gocode/src/go.etcd.io/etcd/raft/rawnode.go)
   file(GLOB etcd_sources ${PROJECT_SOURCE_DIR}/examples/go/etcd_raft/*.go)
   add_custom_command(OUTPUT ${PROJECT_BINARY_DIR}/etcd_raft_node
-                     COMMAND ${CMAKE_COMMAND} -E env GO111MODULE=off GOPATH=${PROJECT_SOURCE_DIR}/go:/usr/share/gocode
+                     COMMAND ${CMAKE_COMMAND} -E env GO111MODULE=off GOPATH=${PROJECT_SOURCE_DIR}/kits/go:/usr/share/gocode
                              ${PARLEY_GO} build -o ${PROJECT_BINARY_DIR}/etcd_raft_node ${etcd_sources}
-                     DEPENDS ${etcd_sources} ${PROJECT_SOURCE_DIR}/go/src/parley/node.go VERBATIM)
+                     DEPENDS ${etcd_sources} ${PROJECT_SOURCE_DIR}/kits/go/src/parley/node.go VERBATIM)
   add_custom_target(etcd_raft ALL DEPENDS ${PROJECT_BINARY_DIR}/etcd_raft_node)
   parley_mark_tests(cli/foreign/traced LABELS etcd_raft)
 endif()

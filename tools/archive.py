@@ -91,6 +91,10 @@ def pack_wheel(root: Path, release: str, out: Path) -> None:
     wheel = root.parent / "wheel"
     shutil.copytree(root / "share/parley/python/parley", wheel / "parley")
     shutil.rmtree(root / "bin")  # a wheel holds no links
+    for link in filter(Path.is_symlink, list((root / "share/parley").iterdir())):
+        kit = link.resolve()
+        link.unlink()
+        shutil.copytree(kit, link)
     (root.rename(wheel / "parley_program") / "__init__.py").write_text(LAUNCHER)
     info = wheel / f"{project['name'].replace('-', '_')}-{version}.dist-info"
     info.mkdir()

@@ -30,7 +30,7 @@ echo "libraries: the system's pass, with $(protoc --version)"
 # Only Boost comes from the prefix.
 mkdir boost
 ln -s "$prefix/include/boost" boost/
-if c++ -std=c++23 -isystem boost -I"$root" "$root/examples/embedded/main.cpp" -L"$root/build/whole" -lparley_runtime \
+if c++ -std=c++23 -isystem boost -I"$root" "$root/examples/embedded/main.cpp" -L"$root/build" -lparley_runtime \
   2>said || ! grep -q ParleyWasBuiltWithAnotherBoostThan said; then
   cmp -s {"$prefix",/usr}/include/boost/version.hpp ||
     { echo "libraries: a mix of two Boosts was not refused" && exit 1; }

@@ -40,8 +40,8 @@ fi
 mapfile -t rust < <(printf '%s\n' "$@" | grep -E '\.rs$')
 if ((${#rust[@]} > 0)); then # with the distribution's release, since each has other lints
   PATH=/usr/bin:$PATH rustfmt --edition 2021 --check "${rust[@]}"
-  cp -r --parents rust/{Cargo.toml,src} examples/rust/starter/*.{toml,rs} "$units"
-  for crate in rust examples/rust/starter; do
+  cp -r --parents kits/rust/{Cargo.toml,src} examples/rust/starter/*.{toml,rs} "$units"
+  for crate in kits/rust examples/rust/starter; do
     (cd "$units/$crate" && PATH=/usr/bin:$PATH cargo-clippy clippy --quiet --offline --all-targets -- -D warnings)
   done
 fi
@@ -57,7 +57,7 @@ for file in "${code[@]}"; do
   unit=${file%%/*}
   [[ $unit != tests ]] || unit=$(cut -d / -f 1,2 <<<"$file")
   entry='^int main\(|^extern "C" void __assert_fail|LLVMFuzzerTestOneInput|^const .* parley_refinement ='
-  if grep -qE "$entry" "$file" || [[ $file == tests/fuzz/* || $file == cli/deferred.cpp ]]; then unit=$file; fi
+  if grep -qE "$entry" "$file" || [[ $file == tests/fuzz/* ]]; then unit=$file; fi
   if [[ $file == tests/*_test.cpp ]]; then # a copy whose names are isolated, as in the build
     cmake -DOUTPUT="$units/$file" -DSOURCES="$file" -P cmake/JoinTests.cmake
     sed -i 1,2d "$units/$file"

@@ -14,6 +14,7 @@
 #include "explain/views/trace_text.hpp"
 #include "modules/build_cache.hpp"
 #include "modules/libraries.hpp"
+#include "support/cpu_clock.hpp"
 #include "support/document_file.hpp"
 #include "support/streams.hpp"
 #include "support/text_file.hpp"

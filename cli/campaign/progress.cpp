@@ -7,6 +7,7 @@
 
 #include "cli/report/campaign_page.hpp"
 #include "explain/views/diagram.hpp"
+#include "support/cpu_clock.hpp"
 
 namespace parley::cli {
 namespace {

@@ -4,6 +4,7 @@
 #include <mutex>
 #include <thread>
 
+#include "support/cpu_clock.hpp"
 #include "verbs/driver/journal.hpp"
 
 namespace parley::cli {

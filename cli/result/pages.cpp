@@ -1,6 +1,6 @@
 #include "cli/result/pages.hpp"
 
-#include "cli/report/hosts/report.hpp"
+#include "cli/report/hosts/plugin.hpp"
 #include "cli/report/page.hpp"
 #include "cli/report/run_charts.hpp"
 #include "cli/result/explained.hpp"
@@ -72,7 +72,7 @@ void write_pages(const Command& command, const VerbOutcome& outcome) {
       for (const std::filesystem::path& file : store_sweep(result, command.out)) announce("sweep", file);
       return;
     case VerbOutcome::Page::kMeasuredSweep:
-      if (!outcome.points.empty()) announce("page", hosts::write_report(outcome.points, result, command.out));
+      if (!outcome.points.empty()) announce("page", plugin<HostsPlugin>().write_page(outcome.points, result, command.out));
       if (result.details.contains("prediction")) announce("prediction", command.out / "prediction.csv");
       return;
     case VerbOutcome::Page::kReplayedFile:

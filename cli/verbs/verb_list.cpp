@@ -72,7 +72,7 @@ void add_rows(const Entries& entries, const Command& command, std::string& text,
 
 int list_kernels(const Command& command, const std::atomic<bool>& stop) {
   if (command.quiet && !command.json) return kExitHolds;  // nobody would learn the rates
-  const VerbResult kernels = measure_kernels(command.threads, stop, [&](const std::string& line) {
+  const VerbResult kernels = plugin<KernelsPlugin>().measure(command.threads, stop, [&](const std::string& line) {
     if (command.quiet) return;
     say("{}\n", line);
     flush_output();

@@ -165,7 +165,7 @@ int write_node_starter(const Command& command, const std::string& language) {
                      "expected a folder with --language; for a protocol in this file, leave it out");
   const std::string options = " --workload broadcast --nemesis partition,kill";
   if (language == "go")
-    return write_starter(command, folder, starter_files("go/broadcast", "go/src/parley", ""),
+    return write_starter(command, folder, starter_files("go/broadcast", "kits/go/src/parley", ""),
                          "go build && parley attack --bin ./node" + options);
   if (language == "python")
     return write_starter(command, folder,

@@ -25,6 +25,7 @@
 #include "net/tcp/signed_types.hpp"
 #include "protocols/core/coin_threshold.hpp"
 #include "support/error.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
 

@@ -79,7 +79,7 @@ class RunJudge {
 
   // A trace says as much for the steps that it has, so beside one only a fork is news.
   void judge_replicas(bool is_traced) {
-    if (entry_.open_session == nullptr && tally_.applied.empty()) return;
+    if (!entry_.has_sessions && tally_.applied.empty()) return;
     using Running = faults::Mixed<Erased>;
     const PropertyVerdict found = compare_replicas(tally_.applied, Running::correct(mixed_config<Erased>(as_run_)));
     if (!is_wanted(experiment_, found.property)) return;

@@ -30,12 +30,12 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
 }
 
 bool is_store(const Experiment& experiment) {
-  return !experiment.is_plain && !experiment.is_study && find_protocol(experiment).open_session != nullptr;
+  return !experiment.is_plain && !experiment.is_study && find_protocol(experiment).has_sessions;
 }
 
 bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry) {
   const nlohmann::json parameters = experiment.document.value("parameters", nlohmann::json::object());
-  return entry.open_session != nullptr && parameters.contains("operations") && parameters["operations"] == 0;
+  return entry.has_sessions && parameters.contains("operations") && parameters["operations"] == 0;
 }
 
 // Each process has threads, a log and sockets to all others; the traces of all nodes are replayed in memory.

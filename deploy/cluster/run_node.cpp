@@ -7,6 +7,7 @@
 #include "deploy/cluster/run_node.hpp"
 #include "deploy/node/event_log.hpp"
 #include "deploy/node/link_shape.hpp"
+#include "deploy/node/node_options.hpp"
 #include "deploy/node/node_run.hpp"
 #include "experiment/glance.hpp"
 #include "experiment/interrupt.hpp"
@@ -127,12 +128,12 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
     const Experiment experiment = is_guarded ? guarded_experiment_of(cluster) : experiment_of(cluster);
     shape_links(cluster, experiment, options);
     std::filesystem::create_directories(options.folder);
-    const ProtocolEntry& entry = find_protocol(experiment);
+    find_protocol(experiment);
     for (std::uint32_t id = options.id + 1; id < cluster.group_end(options.id); ++id)
       check_key(cluster, id, files_of_node(options, id).key);
     if (command.parent == 0) tell_of_plans(experiment, options);
     if (options.id < cluster.node_count) await_own_name(cluster.addresses[options.id].host, options);
-    return entry.node(experiment, options);
+    return run_loaded_node(experiment, options);
   });
 }
 

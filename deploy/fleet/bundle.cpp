@@ -81,9 +81,6 @@ void add_python(const std::filesystem::path& source, std::map<std::string, std::
     if (!name.starts_with("../")) files["source/" + name] = source.parent_path() / name;
   for (const auto& file : std::filesystem::directory_iterator(installation().data / "python/parley"))
     if (file.path().extension() == ".py") files["python/parley/" + file.path().filename().string()] = file;
-  // An installation's parley.kernels loads this.
-  if (const auto runtime = installation().library.parent_path() / "libparley_runtime.so"; exists(runtime))
-    files[runtime.filename().string()] = runtime;
 }
 
 // An installation that can build nothing.
@@ -134,16 +131,11 @@ Bundle make_bundle(const std::vector<SweepPoint>& points, bool is_shipped) {
   const auto add_module = [&](const std::filesystem::path& file) {
     files["modules/" + file.filename().string()] = file;
   };
-  const auto add_part = [&](const void* address) {
-    if (const auto part = file_holding(address); part != installation().library) add_module(part);
-  };
-  add_part(kInstallScript);
+  for (const auto& [name, file] : loaded_libraries())
+    if (name.starts_with("plugin_")) add_module(file);
   const std::vector<std::string> source = user_module_arguments();
   if (!source.empty()) files[name_on_hosts(source[1])] = source[1];
-  if (const HostedProtocol* hosted = hosted_protocol()) {
-    add_part(reinterpret_cast<const void*>(hosted->guard));
-    if (source[1].ends_with(".py")) add_python(source[1], files);
-  }
+  if (hosted_protocol() != nullptr && source[1].ends_with(".py")) add_python(source[1], files);
   for (const SweepPoint& point : points) {
     if (!user_module_arguments(point.experiment.protocol).empty()) continue;
     const std::filesystem::path file = file_holding(loaded_module(point.experiment.protocol).table);

@@ -284,7 +284,7 @@ class Controller {
     sweep.lines.clear();  // each run has had its own
     sweep.metrics.erase("messages_per_second");
     if (is_load_) sweep.metrics.erase("messages");
-    if (points_.is_quantas && !done.empty()) add_quantas_metrics(done, sweep);
+    if (points_.is_quantas && !done.empty()) plugin<QuantasReader>().add_metrics(done, sweep);
     if (points_.all.size() == 1 && !done.empty()) {
       sweep.verdicts = results_.front().verdicts;
       sweep.metrics.insert(results_.front().metrics.begin(), results_.front().metrics.end());

@@ -139,7 +139,7 @@ Points read_points(const Command& command, const HostsCommand& given) {
   const nlohmann::json document = document_of(loaded);
   const bool is_load = command.verb_has(VerbRow::kOffersLoad);
   Points points{{}, !is_load && is_quantas(document)};
-  points.all = points.is_quantas ? read_quantas(document, file, QuantasMode::kConcrete) : parse_sweep(document, file);
+  points.all = points.is_quantas ? plugin<QuantasReader>().read(document, file, QuantasMode::kConcrete) : parse_sweep(document, file);
   select_points(command.only, points.all);
   if (is_load) prepare_searches(given, points.all);
   points.plain = points.all;

@@ -12,6 +12,7 @@
 #include "verbs/conform/own_automaton.hpp"
 #include "verbs/conform/proof.hpp"
 #include "verbs/replay/clock_bounds.hpp"
+#include "verbs/verify/model_file.hpp"
 #include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli::hosts {

@@ -12,6 +12,7 @@
 #include "modules/loaded.hpp"
 #include "modules/module.hpp"
 #include "net/tcp/cluster.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::tcp {
 namespace {

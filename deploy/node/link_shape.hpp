@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 
+#include "deploy/node/node_options.hpp"
 #include "experiment/experiment.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/shaper.hpp"

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "deploy/node/node_options.hpp"
 #include "deploy/node/node_tally.hpp"
 #include "deploy/runtime/start_up.hpp"
 #include "net/sim/operation_clock.hpp"

@@ -14,6 +14,7 @@
 #include "deploy/cluster/run_cluster.hpp"
 #include "deploy/node/cluster_rules.hpp"
 #include "deploy/node/link_shape.hpp"
+#include "deploy/node/node_options.hpp"
 #include "deploy/runtime/start_up.hpp"
 #include "modules/loaded.hpp"
 #include "modules/parameters_in_effect.hpp"
@@ -111,7 +112,7 @@ void StoreCluster::use_cluster(const Command& command) {
   seed_ = command.seed.value_or(0);
   folder_ = command.out;
   std::filesystem::create_directories(folder_);
-  if (find_protocol(*experiment_).open_session == nullptr)
+  if (!find_protocol(*experiment_).has_sessions)
     throw InputError(cluster_.file, "/protocol", "expected a replicated store, such as raft or pbft");
 }
 
@@ -183,7 +184,7 @@ void StoreCluster::open_sessions(const Command& command) {
     shape_links(cluster_, *experiment_, options);
     pool_.add(store::fenced(
         [&](store::Session::Callbacks callbacks) {
-          return entry.open_session(io_, *experiment_, options, std::move(callbacks));
+          return open_loaded_session(io_, *experiment_, options, std::move(callbacks));
         },
         [this](const std::string& loss, bool is_opening) { return accepts_loss(loss, is_opening); }));
   }

@@ -29,7 +29,7 @@ class Explainer {
   // Throws InputError and EnvironmentError, before it changes anything.
   void use_protocol() {
     const cli::Experiment experiment = cli::experiment_of(trace_, "the trace");
-    if (experiment.is_plain) return use_plain_model(*cli::walk_plain(experiment));
+    if (experiment.is_plain) return use_plain_model(*cli::plugin<cli::PlainPlugin>().walk(experiment));
     const Rerun rerun = rerun_trace(experiment, trace_, result_.property);
     if (!rerun.is_complete) return note_recorded_only("its steps could not all be executed");
     result_.tamperings = rerun.tamperings;

@@ -33,9 +33,6 @@ ThresholdAutomaton read_ta_with(TaUnknowns& unknowns, std::string_view text, std
 // The text of a model file. Throws InputError when it is missing, a folder, unreadable or above 64 MiB.
 std::string read_model_text(const std::filesystem::path& path);
 
-// By extension: .ta, .eta, .tla. Throws InputError, also when the file is missing, a folder, or above 64 MiB.
-ThresholdAutomaton read_model_file(const std::filesystem::path& path);
-
 // Conditions over the parameters of `automaton`, separated by ';' or '&&', such as "n > 2*t". They replace those
 // assumptions that relate exactly the same parameters; the others stay. Throws InputError("--resilience", ...) on
 // a syntax error and when a condition replaces nothing.

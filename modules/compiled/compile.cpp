@@ -147,7 +147,7 @@ class ModuleBuild {
     for (const fs::path& file : is_probe_ ? folder_.sources : folder_.model_maps)
       if (file != folder_.refinement) includes += include_line(name_of(file));
     if (options_.optimize) includes += include_line("modules/hot_loops.hpp");
-    std::string text = faults::read_file(installation().includes.front() / "targets/compiled" /
+    std::string text = faults::read_file(installation().includes.front() / "modules/compiled" /
                                          (is_probe_ ? "probe_module.cpp.in" : "protocol_module.cpp.in"));
     replace_all(text, "@FOLDER_LITERAL@", "PARLEY_SOURCE_FOLDER");
     replace_all(text, "@NAME@", folder_.protocol.stem().string());

@@ -111,7 +111,7 @@ constexpr std::string_view field_name() {
 // byte. A wider enumeration is known whole only from its author's enumerators_of(E), or from its Definition.
 inline constexpr std::size_t kEnumeratorLimit = 256;
 
-// --source specialises this for the definitions that it finds (experiment/modules/enum_definitions.hpp).
+// --source specialises this for the definitions that it finds (modules/compiled/enum_definitions.hpp).
 template <class E>
 struct Definition {};
 

@@ -38,7 +38,7 @@ struct FieldName {
   constexpr explicit FieldName(std::string_view name) { name.copy(text, sizeof text - 1); }
 };
 
-// Its arguments put the field into the compiler's message (experiment/modules/diagnostics.hpp).
+// Its arguments put the field into the compiler's message (modules/compiled/diagnostics.hpp).
 template <FieldName kRefusedField, class Owner, class Visitor, class T>
 constexpr void walk_refused(Visitor& visitor, T& value) {
   walk(visitor, value);

@@ -78,10 +78,7 @@ def _open(file: Path) -> ctypes.CDLL:
 def _load() -> ctypes.CDLL:
     if (file := find_library()) is None:
         raise ImportError("cannot find libparley.so; put parley on the path, or name the library in PARLEY_LIBRARY")
-    # The whole library of an installation has more thread-local data than glibc reserves for one that is loaded late.
-    # The runtime beside it has the same kernels.
-    runtime = Path(file).with_name("libparley_runtime.so")
-    library = _open(runtime if runtime.exists() else Path(file))
+    library = _open(Path(file))
     for name in ("encode", "decode", "hash_leaves", "add_masks", "add_vectors", "agree"):
         getattr(library, "parley_" + name).restype = ctypes.c_bool
     return library

@@ -13,4 +13,9 @@ Target open_automata(Command command);
 VerbOutcome verify_automata(const VerbCall& call);
 VerbOutcome synthesize_thresholds(const VerbCall& call);
 
+struct SynthesisPlugin : Plugin {
+  static constexpr const char* kName = "synthesis";
+  decltype(&synthesize_thresholds) run = synthesize_thresholds;
+};
+
 }  // namespace parley::cli

@@ -27,7 +27,7 @@ VerbOutcome replay_model_run(const VerbCall& call) {
 
 Target open_automata(Command command) {
   static constexpr Target::Verb kVerbs[] = {
-      {"replay", replay_model_run}, {"synthesize", synthesize_thresholds}, {"verify", verify_automata}};
+      {"replay", replay_model_run}, {"synthesize", [](const VerbCall& call) { return plugin<SynthesisPlugin>().run(call); }}, {"verify", verify_automata}};
   return {std::move(command), kVerbs};
 }
 

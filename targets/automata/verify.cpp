@@ -78,7 +78,7 @@ VerbOutcome verify_automata(const VerbCall& call) {
   std::vector<ModelResult> models = read_automata(command, options);
   if (models.empty()) {
     guard.dismiss();
-    return open_specification(command).run(call.listener, call.stop);
+    return plugin<SpecsTarget>().open(command).run(call.listener, call.stop);
   }
   check_extras(extras, models, options);
   guard.update([&](VerbResult& partial) { partial.verdicts = pending_verdicts(models, options); });

@@ -4,6 +4,7 @@
 
 #include <span>
 
+#include "modules/plugin.hpp"
 #include "targets/core/outcome.hpp"
 #include "verbs/command/listener.hpp"
 
@@ -38,8 +39,8 @@ class Target {
 // The group for an option that a target declares, but that all targets take.
 inline constexpr const char* kCommonOptions = "Common";
 
-// What is known of a target before any input is opened. It stands in the folder's options.cpp, which is always built,
-// while the rest of the folder may be built on first use.
+// What is known of a target before any input is opened. It stands in the folder's options.cpp, which is in the library,
+// while the rest of the folder may be a plugin.
 struct TargetType {
   // As help calls it. If it is empty, no kind of file opens this target, and its options count as common ones.
   std::string_view name;
@@ -52,6 +53,12 @@ struct TargetType {
   bool (*claims)(const Command&) = nullptr;
   bool has_own_tour = false;  // otherwise `tour` is the first verb of the kind, and then `report`
 };
+
+// The entry point of a target in a plugin.
+template <class Table>
+Target open_in_plugin(Command command) {
+  return plugin<Table>().open(std::move(command));
+}
 
 // The file of a verb that replays one `noun`, which has no settings. Throws InputError.
 const std::filesystem::path& file_to_replay(const Command& command, std::string_view noun);

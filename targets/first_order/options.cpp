@@ -11,7 +11,7 @@ void declare_first_order_options(CLI::App& app, Command& command) {
 
 }  // namespace
 
-const TargetType kFirstOrderTarget{"a first-order model", open_first_order, declare_first_order_options,
+const TargetType kFirstOrderTarget{"a first-order model", open_in_plugin<FirstOrderPlugin>, declare_first_order_options,
                                    "--vacuity --certificate"};
 
 bool is_first_order_model(const std::filesystem::path& file) {

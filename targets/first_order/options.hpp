@@ -4,6 +4,7 @@
 #include <atomic>
 
 #include "targets/core/target.hpp"
+#include "verbs/conform/first_order/plugin.hpp"
 
 namespace parley::cli {
 
@@ -17,5 +18,9 @@ extern const TargetType kFirstOrderTarget;
 
 // The entry point. Throws InputError.
 Target open_first_order(Command command);
+
+struct FirstOrderPlugin : FirstOrderEngines {
+  decltype(&open_first_order) open = open_first_order;
+};
 
 }  // namespace parley::cli

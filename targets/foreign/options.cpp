@@ -114,7 +114,7 @@ std::vector<std::string> program_words(const ForeignCommand& given) {
 }
 
 const TargetType kNodesTarget{
-    "a Maelstrom node", open_nodes,
+    "a Maelstrom node", open_in_plugin<NodesTarget>,
     [](CLI::App& app, Command& command) { add_foreign_options(app, command.own<ForeignCommand>()); },
     "--from --strict --nemesis --node-count",
     [](const Command& command) { return !command.own<ForeignCommand>().bin.empty(); }};

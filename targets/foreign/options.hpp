@@ -48,4 +48,9 @@ extern const TargetType kNodesTarget;
 // The entry point. Throws InputError.
 Target open_nodes(Command command);
 
+struct NodesTarget : Plugin {
+  static constexpr const char* kName = "foreign";
+  decltype(&open_nodes) open = open_nodes;
+};
+
 }  // namespace parley::cli

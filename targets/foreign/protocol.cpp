@@ -23,6 +23,7 @@ std::uint64_t parley::faults::outline(const foreign::State& value) {
   return hash64(coarse);
 }
 #include "tracer/unmodelled.hpp"
+#include "verbs/core/protocol_entry.hpp"
 
 namespace parley::foreign {
 namespace {

@@ -11,4 +11,8 @@ using NodeVerb = std::function<VerbOutcome(const AttachNodes&, const ExplainNode
 // Runs a verb that attaches the nodes of --bin to an experiment which it reads itself.
 VerbOutcome run_with_nodes(const Command& command, const NodeVerb& verb);
 
+struct ForeignPlugin : NodesTarget {
+  decltype(&run_with_nodes) run = run_with_nodes;
+};
+
 }  // namespace parley::cli

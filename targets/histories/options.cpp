@@ -12,7 +12,7 @@ void declare_history_options(CLI::App& app, Command& command) {
 
 }  // namespace
 
-const TargetType kHistoryTarget{"a history", open_histories, declare_history_options};
+const TargetType kHistoryTarget{"a history", open_in_plugin<HistoriesPlugin>, declare_history_options};
 
 void add_check_options(CLI::App& verb, Command& command) {
   verb.add_option("--initial", command.initial, "the value that every key starts with, or any (default: empty)");

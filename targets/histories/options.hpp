@@ -23,4 +23,9 @@ extern const TargetType kHistoryTarget;
 // The entry point. Throws InputError.
 Target open_histories(Command command);
 
+struct HistoriesPlugin : Plugin {
+  static constexpr const char* kName = "histories";
+  decltype(&open_histories) open = open_histories;
+};
+
 }  // namespace parley::cli

@@ -43,7 +43,7 @@ class TlaCheck {
     spec_text_ = support::read_text_file(job_.spec, 16);
     if (!job_.class_path.empty()) return;
     job_.follow = [listener = context.listener, told = std::set<std::string>()](const auto&... given) mutable {
-      finite::FollowedRuns found = follow_in_spec(given..., listener);
+      finite::FollowedRuns found = plugin<SpecsPlugin>().follow(given..., listener);
       for (const std::string& warning : found.warnings)
         if (told.insert(warning).second) complain("warning: " + warning);
       return found;

@@ -13,7 +13,7 @@ VerbOutcome in_context(const VerbCall& call) {
   const auto verb = [&](const AttachNodes& attach, const ExplainNodes& explain_nodes) {
     return kVerb({call.command, call.command.own<SpecCommand>(), call.stop, attach, explain_nodes, &call.listener});
   };
-  return call.command.program.empty() ? verb({}, {}) : run_with_nodes(call.command, verb);
+  return call.command.program.empty() ? verb({}, {}) : plugin<ForeignPlugin>().run(call.command, verb);
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ void add_mapping_options(CLI::App& app, Command& command, SpecCommand& given) {
 }
 
 const TargetType kMappingTarget{
-    "", open_mapping,
+    "", open_in_plugin<MappingsPlugin>,
     [](CLI::App& app, Command& command) { add_mapping_options(app, command, command.own<SpecCommand>()); }, "",
     [](const Command& command) { return command.own<SpecCommand>().applies_to(command); }};
 

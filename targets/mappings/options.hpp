@@ -21,4 +21,9 @@ extern const TargetType kMappingTarget;
 // The entry point. Throws InputError.
 Target open_mapping(Command command);
 
+struct MappingsPlugin : Plugin {
+  static constexpr const char* kName = "mappings";
+  decltype(&open_mapping) open = open_mapping;
+};
+
 }  // namespace parley::cli

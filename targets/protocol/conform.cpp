@@ -5,11 +5,12 @@
 #include "targets/first_order/options.hpp"
 #include "targets/protocol/verbs.hpp"
 #include "verbs/conform/conform_trace.hpp"
-#include "verbs/conform/first_order/trace_conformance.hpp"
+#include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/conform/model_standing.hpp"
 #include "verbs/conform/own_automaton.hpp"
 #include "verbs/conform/safety_monitor.hpp"
 #include "verbs/replay/read_traces.hpp"
+#include "verbs/verify/model_file.hpp"
 #include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
@@ -49,8 +50,8 @@ VerbResult conform_and_prove(const Command& command, const world::Trace& trace, 
     return conform_to_automaton(command, trace, own_automaton(entry, command.source), stop);
   check_processes(trace, experiment, entry);
   MappedModel mapped = read_mapped_model(entry.name, command.model, command.source);
-  const ModelStanding standing = prove_or_watch(mapped.model, command.threads, stop);
-  return with_monitor_and_proof(conform_to_first_order(experiment, trace, mapped, &stop), trace, standing, stop);
+  const ModelStanding standing = plugin<FirstOrderEngines>().standing(mapped.model, command.threads, stop);
+  return with_monitor_and_proof(plugin<FirstOrderEngines>().check_trace(experiment, trace, mapped, &stop), trace, standing, stop);
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ VerbOutcome replay_trace(const Command& command) {
   const Experiment experiment = experiment_of(trace, file);
   if (!experiment.is_plain) check_processes(trace, experiment, find_protocol(experiment));
   VerbResult result =
-      experiment.is_plain ? replay_plain(experiment, trace) : find_protocol(experiment).replay(experiment, trace);
+      experiment.is_plain ? plugin<PlainPlugin>().replay(experiment, trace) : find_protocol(experiment).replay(experiment, trace);
   tell_what_is_left_out(found, result);
   end_at_failure(result, trace);
   std::span<const PropertyInfo> properties;

@@ -16,7 +16,7 @@
 #include "verbs/attack/findings.hpp"
 #include "verbs/command/instances.hpp"
 #include "verbs/command/same_job.hpp"
-#include "verbs/conform/first_order/campaign_conformance.hpp"
+#include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/conform/model_standing.hpp"
 #include "verbs/core/hosted.hpp"
 #include "verbs/explore/faulty_sets.hpp"
@@ -43,9 +43,9 @@ OneAttack attack_against_model(const Command& command, const Experiment& experim
   const auto mapped = std::make_shared<MappedModel>(
       on_all_ranks([&] { return read_mapped_model(experiment.protocol, command.model, command.source); }));
   require_same_file("the model", mapped->model.file);
-  const ModelStanding standing = prove_or_watch(mapped->model, command.threads, stop);
+  const ModelStanding standing = plugin<FirstOrderEngines>().standing(mapped->model, command.threads, stop);
   return [mapped, standing](const Experiment& asked, const VerbOptions& options) {
-    return with_standing(attack_with_conformance(asked, options, *mapped), standing);
+    return with_standing(plugin<FirstOrderEngines>().attack(asked, options, *mapped), standing);
   };
 }
 
@@ -100,7 +100,7 @@ VerbOutcome explore_instance(const VerbCall& call) {
   call.listener.make_room(experiment, call.command.verb);
   if (takes_quorums(call.command, experiment))
     return with_file_in_refusals(experiment.file, [&] { return explore_by_quorums(call); });
-  if (entry == nullptr) return {explore_plain(experiment, options)};
+  if (entry == nullptr) return {plugin<PlainPlugin>().explore(experiment, options)};
   return with_file_in_refusals(
       experiment.file, [&] { return VerbOutcome{with_scenarios(explore_faulty_sets(*entry, experiment, options))}; });
 }
@@ -130,7 +130,7 @@ VerbResult attack_instance(Campaigns& campaigns, const Experiment& experiment, c
 VerbOutcome explore_protocol(const VerbCall& call) {
   if (call.command.serve && ranks() != nullptr)
     throw InputError("command line", "--serve", "expected one process; --serve does not support MPI ranks");
-  if (call.command.serve) return with_file_in_refusals(call.command.files.front(), [&] { return serve_walk(call); });
+  if (call.command.serve) return with_file_in_refusals(call.command.files.front(), [&] { return plugin<WalkPlugin>().of_file(call); });
   VerbOutcome outcome = explore_instance(call);
   if (ranks() != nullptr)  // all end with the status of the rank that speaks
     outcome.finally = [](int status) { return std::stoi(ranks()->gather(std::to_string(status)).front()); };

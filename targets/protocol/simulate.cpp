@@ -32,7 +32,7 @@ std::vector<SweepPoint> read_simulated_points(const Command& command) {
   // Ticks that are typed with the command are how long to run.
   if (document.contains("protocol") && std::ranges::count(command.settings, "max_ticks", path_of_setting) > 0)
     document.emplace("until", "time");
-  std::vector<SweepPoint> points = is_quantas(document) ? read_quantas(document, file) : parse_sweep(document, file);
+  std::vector<SweepPoint> points = is_quantas(document) ? plugin<QuantasReader>().read(document, file, QuantasMode::kAbstract) : parse_sweep(document, file);
   select_points(command.only, points);
   refuse_swept_options(command, points.front());
   if (points.front().experiment.is_study) return points;
@@ -61,7 +61,7 @@ VerbOutcome simulate_protocol(const VerbCall& call) {
   }
   VerbResult result = with_scenarios(simulate_sweep(points, command.seed, options));
   const std::string& swept = points.front().at.front().first;
-  if (swept == kQuantasPath || swept == kQuantasIdPath) add_quantas_metrics(points, result);
+  if (swept == kQuantasPath || swept == kQuantasIdPath) plugin<QuantasReader>().add_metrics(points, result);
   call.listener.make_room(points.front().experiment, command.verb);
   return {.result = std::move(result), .page = VerbOutcome::Page::kSweep};
 }

@@ -11,13 +11,13 @@ namespace parley::cli {
 namespace {
 
 VerbOutcome up_here_or_on_hosts(const VerbCall& call) {
-  return is_single_local_run(call.command) ? up_protocol(call) : run_on_hosts(call);
+  return is_single_local_run(call.command) ? up_protocol(call) : plugin<HostsVerbs>().run(call);
 }
 
 VerbOutcome load_protocol(const VerbCall& call) {
   const Command& command = call.command;
   const bool starts_nodes = !command.files.empty() && command.cluster.empty() && command.store.judge.empty();
-  return starts_nodes ? run_on_hosts(call) : load_store(call);
+  return starts_nodes ? plugin<HostsVerbs>().run(call) : plugin<StoresPlugin>().load(call);
 }
 
 }  // namespace
@@ -44,9 +44,9 @@ Target open_protocol(Command command) {
   static constexpr Target::Verb kVerbs[] = {{"attack", attack_protocol},
                                             {"conform", conform_protocol},
                                             {"explore", explore_protocol},
-                                            {"gateway", serve_store},
+                                            {"gateway", [](const VerbCall& call) { return plugin<StoresPlugin>().gateway(call); }},
                                             {"load", load_protocol},
-                                            {"member", manage_members},
+                                            {"member", [](const VerbCall& call) { return plugin<StoresPlugin>().member(call); }},
                                             {"replay", replay_protocol},
                                             {"simulate", simulate_protocol},
                                             {"test", [](const VerbCall& call) { return test_scenarios(call); }},

@@ -21,8 +21,9 @@
 #include "verbs/command/experiment_of_command.hpp"
 #include "verbs/command/settle.hpp"
 #include "verbs/conform/conform_trace.hpp"
-#include "verbs/conform/first_order/prove.hpp"
+#include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/explore/tour_search.hpp"
+#include "verbs/verify/model_file.hpp"
 #include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
@@ -163,7 +164,7 @@ class Tour {
       for (const SpecResult& spec : model.specs) store_counterexample(model, spec, command_.out);
     store_schedules(models, command_.out, options);
     VerbResult result = to_verb_result(models, experiment_.file.string());
-    if (proof_) add_proof(*proof_, {deadline_after(options.timeout_seconds), relay.token(), command_.threads}, result);
+    if (proof_) plugin<FirstOrderEngines>().prove(*proof_, {deadline_after(options.timeout_seconds), relay.token(), command_.threads}, result);
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     return result;
   }

@@ -104,7 +104,7 @@ VerbOutcome up_protocol(const VerbCall& call) {
   if (names_finding(command)) return {run_up_finding(command, stop)};
   const std::filesystem::path& file = command.files.front();
   const nlohmann::json document = document_of(command);
-  if (is_quantas(document)) return up_quantas(call, document);
+  if (is_quantas(document)) return plugin<QuantasPlugin>().up(call, document);
   if (command.runs || !command.only.empty())
     throw InputError("command line", command.runs ? "--runs" : "--only",
                      "`up` takes this for sweeps, QUANTAS documents and --hosts only");

@@ -1,8 +1,9 @@
-// The verbs of the protocol target. Those of the subfolders are built on first use (cli/deferred.cpp).
+// The verbs of the protocol target. Those for stores, hosts and QUANTAS are in plugins.
 #pragma once
 
 #include "deploy/fleet/options.hpp"
 #include "targets/core/target.hpp"
+#include "verbs/sweep/quantas/quantas.hpp"
 
 namespace parley::cli {
 
@@ -30,5 +31,21 @@ VerbOutcome run_on_hosts(const VerbCall& call);
 
 // `replay --break`: executes the trace once and traps before the step. Without a debugger, starts gdb to do that.
 int replay_to_breakpoint(const Command& command, std::size_t step, char** argv);
+
+struct StoresPlugin : Plugin {
+  static constexpr const char* kName = "stores";
+  decltype(&load_store) load = load_store;
+  decltype(&serve_store) gateway = serve_store;
+  decltype(&manage_members) member = manage_members;
+};
+
+struct HostsVerbs : Plugin {
+  static constexpr const char* kName = "hosts";
+  decltype(&run_on_hosts) run = run_on_hosts;
+};
+
+struct QuantasPlugin : QuantasReader {
+  decltype(&up_quantas) up = up_quantas;
+};
 
 }  // namespace parley::cli

@@ -52,7 +52,7 @@ void declare_servers_options(CLI::App& app, Command& command) {
 }  // namespace
 
 const TargetType kServersTarget{
-    "servers", open_servers, declare_servers_options, kSharedWithNodes,
+    "servers", open_in_plugin<ServersPlugin>, declare_servers_options, kSharedWithNodes,
     [](const Command& command) { return !command.own<ServersCommand>().description.empty(); }};
 
 }  // namespace parley::cli

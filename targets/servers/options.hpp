@@ -19,4 +19,9 @@ extern const TargetType kServersTarget;
 // The entry point. Throws InputError.
 Target open_servers(Command command);
 
+struct ServersPlugin : Plugin {
+  static constexpr const char* kName = "servers";
+  decltype(&open_servers) open = open_servers;
+};
+
 }  // namespace parley::cli

@@ -6,6 +6,7 @@
 #include "checker/finite/symbolic/culprits.hpp"
 #include "experiment/scope.hpp"
 #include "modules/build_cache.hpp"
+#include "support/cpu_clock.hpp"
 #include "support/text_file.hpp"
 #include "targets/core/search_route.hpp"
 #include "targets/specs/run_views.hpp"

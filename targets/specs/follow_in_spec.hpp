@@ -1,10 +1,11 @@
-// Parley's evaluator for conform --tla, which lies in another part of the library.
+// Parley's evaluator for conform --tla.
 #pragma once
 
 #include <atomic>
 #include <filesystem>
 
 #include "checker/finite/explicit/follow_runs.hpp"
+#include "targets/specs/options.hpp"
 #include "verbs/command/listener.hpp"
 
 namespace parley::cli {
@@ -14,5 +15,9 @@ namespace parley::cli {
 finite::FollowedRuns follow_in_spec(const std::filesystem::path& module, const std::string& class_path,
                                     const finite::RunsToFollow& runs, const std::atomic<bool>& stop,
                                     Listener* listener);
+
+struct SpecsPlugin : SpecsTarget {
+  decltype(&follow_in_spec) follow = follow_in_spec;
+};
 
 }  // namespace parley::cli

@@ -58,7 +58,7 @@ bool names_finite_instance(const Command& command) {
 
 }  // namespace
 
-const TargetType kSpecificationTarget{"TLA+ or Quint",       open_specification,   declare_specification_options, "",
+const TargetType kSpecificationTarget{"TLA+ or Quint",       open_in_plugin<SpecsTarget>,   declare_specification_options, "",
                                       names_finite_instance, /*has_own_tour=*/true};
 
 }  // namespace parley::cli

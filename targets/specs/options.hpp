@@ -2,6 +2,7 @@
 #pragma once
 
 #include "targets/core/target.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley::cli {
 
@@ -27,5 +28,9 @@ extern const TargetType kSpecificationTarget;
 
 // The entry point. Throws InputError.
 Target open_specification(Command command);
+
+struct SpecsTarget : TlaReader {
+  decltype(&open_specification) open = open_specification;
+};
 
 }  // namespace parley::cli

@@ -107,7 +107,7 @@ VerbOutcome serve_spec(const VerbCall& call) {
   shown.protocol = shown.file.stem();
   shown.document = {{"description", job.report.instance}};
   const finite::Turn turn(job.workshop);
-  return serve_states(call, shown, std::make_unique<SpecWalk>(job), nullptr);
+  return plugin<WalkPlugin>().of_states(call, shown, std::make_unique<SpecWalk>(job), nullptr);
 }
 
 }  // namespace parley::cli

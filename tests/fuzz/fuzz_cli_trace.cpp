@@ -20,6 +20,7 @@
 #include "tests/source_dir.hpp"
 #include "verbs/conform/conform_trace.hpp"
 #include "verbs/core/protocol_entry.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace {
 
@@ -42,7 +43,7 @@ const std::vector<ThresholdAutomaton>& models() {
   static const std::vector<ThresholdAutomaton> kModels = [] {
     std::vector<ThresholdAutomaton> read;
     for (const char* name : {"bracha", "bracha_agreement", "raft_election"})
-      read.push_back(read_model_file(source_dir() + "/models/" + name + ".ta"));
+      read.push_back(cli::read_model_file(source_dir() + "/models/" + name + ".ta"));
     return read;
   }();
   return kModels;

@@ -9,6 +9,7 @@
 #include "models/readers/ta_writer.hpp"
 #include "support/error.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley {
 namespace {
@@ -76,7 +77,7 @@ TEST(TaReader, OwnModelsSurviveWritingAndReading) {
   for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(source_dir()) / "models")) {
     const std::string extension = entry.path().extension().string();
     if (extension != ".ta" && extension != ".eta" && extension != ".tla") continue;
-    const ThresholdAutomaton automaton = read_model_file(entry.path());
+    const ThresholdAutomaton automaton = cli::read_model_file(entry.path());
     EXPECT_EQ(read_ta(write_ta(automaton), "written.ta"), automaton) << entry.path();
     ++models;
   }
@@ -208,7 +209,7 @@ TEST(TaReader, UnknownsTakeTheValuesGiven) {
 TEST(TaReader, FilesThatCannotBeRead) {
   const auto expectation_for = [](const std::filesystem::path& path) {
     try {
-      read_model_file(path);
+      cli::read_model_file(path);
     } catch (const InputError& error) {
       return error.expectation();
     }

@@ -1,10 +1,8 @@
-// The verbs' engines, instantiated once for the erased protocol. The two in which speed matters are in generic.cpp.
+// The verbs' engines, instantiated once for the erased protocol. The simulator is in simulator.cpp.
 #include "verbs/binding/entry.hpp"
 
 #include "experiment/evidence.hpp"
 #include "experiment/scope.hpp"
-#include "modules/field_lists.hpp"
-#include "modules/signed_statements.hpp"
 #include "net/tcp/signed_types.hpp"
 #include "protocols/core/coin_threshold.hpp"
 #include "verbs/attack/attack.hpp"
@@ -119,8 +117,6 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
 }  // namespace
 
 ProtocolEntry entry_of(const ProtocolModule& described) {
-  check_field_lists(*described.table);
-  check_signed_statements(*described.table);
   const ProtocolFacts& facts = described.table->facts;
   ProtocolEntry entry{};
   entry.name = facts.name;
@@ -152,8 +148,7 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
     return without_untestable({experiment}, with_channel_limits(experiment, std::move(result)), trace.faulty);
   };
   entry.complete = &complete<Erased>;
-  entry.node = &run_protocol_node<Erased>;
-  if (has_sessions(described)) entry.open_session = &open_session<Erased>;
+  entry.has_sessions = has_sessions(described);
   if (described.projections != nullptr) {
     entry.project = &project<Erased>;
     entry.concretize = &concretize_run<Erased>;

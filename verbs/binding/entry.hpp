@@ -32,11 +32,9 @@ void complete(const Experiment& experiment, world::Trace& trace, std::size_t mos
 template <Process P>
 concretize::Schedule concretize_run(const Experiment& experiment, std::uint32_t faulty, const concretize::ModelRun& run,
                                     const concretize::Limits& limits);
-template <Process P>
-int run_protocol_node(const Experiment& experiment, const NodeOptions& options);
-template <Process P>
-std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const Experiment& experiment,
-                                             const NodeOptions& options, store::Session::Callbacks callbacks);
+
+// The verbs of a module, bound to the generic engines.
+ProtocolEntry entry_of(const ProtocolModule& described);
 
 // What the texts of outputs begin with: the names of their types. Numbers have none.
 template <class... Outputs>

@@ -12,6 +12,7 @@
 #include <typeindex>
 #include <vector>
 
+#include "deploy/node/node_options.hpp"
 #include "verbs/command/verb_table.hpp"
 #include "verbs/core/protocol_entry.hpp"
 

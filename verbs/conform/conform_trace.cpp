@@ -11,7 +11,7 @@
 #include "support/error.hpp"
 #include "verbs/command/command.hpp"
 #include "verbs/conform/conform_trace.hpp"
-#include "verbs/conform/first_order/trace_conformance.hpp"
+#include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/conform/own_automaton.hpp"
 #include "verbs/replay/read_traces.hpp"
 
@@ -144,7 +144,7 @@ VerbResult conform_first_order(const Command& command, const world::Trace& trace
   const Experiment experiment = experiment_of(trace, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   check_processes(trace, experiment, entry);
-  return conform_to_first_order(experiment, trace, read_mapped_model(entry.name, command.model, command.source), &stop);
+  return plugin<FirstOrderEngines>().check_trace(experiment, trace, read_mapped_model(entry.name, command.model, command.source), &stop);
 }
 
 }  // namespace parley::cli

@@ -9,6 +9,7 @@
 #include "modules/installation.hpp"
 #include "support/error.hpp"
 #include "verbs/conform/proof.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley::cli {
 namespace {

@@ -4,11 +4,11 @@
 #include <set>
 #include <sstream>
 
-#include "models/first_order/reader.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "modules/installation.hpp"
 #include "modules/module.hpp"
 #include "support/error.hpp"
+#include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/core/hosted.hpp"
 
 namespace parley::cli {
@@ -72,7 +72,7 @@ MappedModel read_mapped_model(std::string_view protocol, std::filesystem::path f
   if (file.empty())
     throw InputError("--model", "",
                      fmt::format("expected a model; no .pyv file has the line `# Protocol: {}`", protocol));
-  return {refinement, conform::make_executable(first_order::read_pyv(read_model_text(file), file.string()),
+  return {refinement, plugin<FirstOrderEngines>().executable(plugin<FirstOrderEngines>().read(read_model_text(file), file.string()),
                                                file.string(), refinement->orders)};
 }
 

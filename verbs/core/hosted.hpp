@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "modules/plugin.hpp"
+
 namespace parley::cli {
 
 struct Experiment;
@@ -23,6 +25,8 @@ struct HostedProtocol {
   void (*confirm)(VerbResult&) = nullptr;
   // At the next handler, the program's debugger replaces this process.
   void (*debug_next_step)() = nullptr;
+  // Before a real node starts. Throws InputError if the protocol is only for tests, and no launcher has started it.
+  void (*prepare_node)(bool is_launched) = nullptr;
   std::vector<std::string> files = {};  // that the program needs beside itself, relative to its folder
   // Starts a process that runs the handlers on symbolic values (checker/derive/remote.hpp). Null if there is none.
   std::function<std::optional<std::string>(const std::string&)> (*run_symbolically)(const Experiment&) = nullptr;
@@ -30,6 +34,14 @@ struct HostedProtocol {
 
 // Starts the program and reads its schema. A process hosts at most one protocol. Throws InputError.
 HostedProtocol host_protocol(const std::filesystem::path& file);
+
+struct HostedPlugin : Plugin {
+  static constexpr const char* kName = "hosted";
+  decltype(&host_protocol) host = host_protocol;
+};
+
+// Makes it the user's protocol, which replaces a built-in one of the same name.
+void keep_hosted(const HostedProtocol& hosted, const std::filesystem::path& file);
 
 // Null unless --source has named one.
 const HostedProtocol* hosted_protocol();

@@ -15,30 +15,17 @@
 
 #include "checker/concretize/concretize.hpp"
 #include "checker/explore/walk.hpp"
-#include "deploy/node/event_log.hpp"
 #include "experiment/experiment.hpp"
 #include "experiment/result.hpp"
 #include "models/maps/projection.hpp"
-#include "net/store/session.hpp"
-#include "net/tcp/disk_faults.hpp"
-#include "net/tcp/shape.hpp"
-#include "net/tcp/transport_types.hpp"
 #include "net/world/complete.hpp"
 #include "net/world/trace.hpp"
-
-namespace boost::asio {
-class io_context;
-}
-
-namespace parley::tcp {
-struct Cluster;
-class SharedTransport;
-}  // namespace parley::tcp
 
 namespace parley::cli {
 
 class Ranks;
 struct AttackControl;
+struct ProtocolModule;
 
 inline constexpr double kDefaultEffort = 10;
 
@@ -69,34 +56,6 @@ struct VerbOptions {
   const AttackControl* control = nullptr;       // attack, under the campaign driver
 };
 
-// Some 300,000 steps. Trace of one node, unless told otherwise.
-inline constexpr std::uint64_t kTraceMib = 32;
-
-struct NodeOptions {
-  std::filesystem::path cluster;
-  std::uint32_t id = 0;
-  std::filesystem::path key;
-  std::filesystem::path folder;  // of its log, trace and results
-  std::optional<std::filesystem::path> json;
-  double seconds = 0;      // 0: until the stop flag
-  std::uint64_t seed = 0;  // 0: from the system
-  bool quiet = false;
-  bool trace = true;  // whether it writes what it does
-  const std::atomic<bool>* stop = nullptr;
-  tcp::Shape shape;  // what the links do besides; empty: nothing
-  LogSettings log;
-  bool status = false;                  // tells how it stands on standard output, for a parent that watches
-  tcp::Address metrics;                 // where to answer /metrics and /healthz; no host: nowhere
-  std::uint64_t trace_mib = kTraceMib;  // at most
-  std::vector<tcp::DiskFault> disk_faults;
-  std::vector<std::string> printed_outputs = {};  // beginnings of those that a quiet node prints all the same
-  bool reports_start = false;                     // on standard output, for a parent that waits for it
-  // Of a session, as in tcp::NodeOptions.
-  std::shared_ptr<const tcp::Cluster> shared_cluster = {};
-  tcp::SharedTransport* shared_transport = nullptr;
-  bool keeps_log = true;
-};
-
 struct ProtocolEntry {
   std::string_view name;
   std::string_view family;
@@ -105,6 +64,7 @@ struct ProtocolEntry {
   std::string_view no_model;                 // why there is none
   bool has_timers = false;
   bool has_durable = false;
+  bool has_sessions = false;    // is a replicated store that serves clients from outside
   bool takes_topology = false;  // talks to neighbours alone; others need a complete graph but in simulation
 
   // Throws InputError when the experiment is no instance of the protocol. One that asks for all properties asks for
@@ -127,13 +87,13 @@ struct ProtocolEntry {
   concretize::Schedule (*concretize)(const Experiment&, std::uint32_t faulty, const concretize::ModelRun&,
                                      const concretize::Limits&) = nullptr;
   std::string_view model_settings = {};  // the JSON object of the parameters with which the model's runs are sought
-  // Runs one process of a cluster until the stop flag or the time; returns the exit status.
-  int (*node)(const Experiment&, const NodeOptions&);
-  // A client of a replicated store whose operations come from outside; null where the protocol has none. Throws
-  // InputError when the instance does not provide for it.
-  std::unique_ptr<store::Session> (*open_session)(boost::asio::io_context&, const Experiment&, const NodeOptions&,
-                                                  store::Session::Callbacks) = nullptr;
 };
+
+// Makes a protocol that is linked into the program known. It replaces a built-in one of the same name.
+const ProtocolEntry& register_module(const ProtocolModule& described);
+
+// Null if there is none.
+const ProtocolEntry* protocol_named(std::string_view name);
 
 // Loads, and in a build tree builds, every module. To list protocols, use catalog.hpp.
 const std::vector<ProtocolEntry>& registry();

@@ -48,8 +48,4 @@ struct Budget {
   Budget left_after(const Spent& spent, double most_share = 1) const;
 };
 
-// Of this process and all its descendants, ended or not.
-double cpu_seconds_with_children();
-double steady_seconds();
-
 }  // namespace parley::driver

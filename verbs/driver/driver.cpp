@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "experiment/scope.hpp"
+#include "support/cpu_clock.hpp"
 #include "support/parallel.hpp"
 #include "verbs/driver/groups.hpp"
 #include "verbs/driver/suspects.hpp"

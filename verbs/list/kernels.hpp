@@ -6,11 +6,17 @@
 #include <string>
 
 #include "experiment/result.hpp"
+#include "modules/plugin.hpp"
 
 namespace parley::cli {
 
 // Tells each line as soon as it is known. When stopped, the result is undecided and has what was measured.
 VerbResult measure_kernels(unsigned threads, const std::atomic<bool>& stop,
                            const std::function<void(const std::string&)>& tell);
+
+struct KernelsPlugin : Plugin {
+  static constexpr const char* kName = "kernels";
+  decltype(&measure_kernels) measure = measure_kernels;
+};
 
 }  // namespace parley::cli

@@ -180,7 +180,7 @@ std::vector<SweepPoint> parse_sweep(const json& document, const std::filesystem:
 
 std::vector<SweepPoint> read_sweep(const std::filesystem::path& file, const std::vector<std::string>& settings) {
   const json document = read_document(read_file(file), file, settings);
-  return is_quantas(document) ? read_quantas(document, file) : parse_sweep(document, file);
+  return is_quantas(document) ? plugin<QuantasReader>().read(document, file, QuantasMode::kAbstract) : parse_sweep(document, file);
 }
 
 void select_points(const std::vector<std::string>& texts, std::vector<SweepPoint>& points) {

@@ -13,6 +13,7 @@
 #include "support/contain.hpp"
 #include "support/json_text.hpp"
 #include "verbs/attack/attack_summary.hpp"
+#include "verbs/core/protocol_entry.hpp"
 #include "verbs/test/load.hpp"
 
 namespace parley {

@@ -18,6 +18,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
+#include "verbs/verify/model_file.hpp"
 #include "verbs/verify/model_run.hpp"
 #include "verbs/verify/model_schedule.hpp"
 

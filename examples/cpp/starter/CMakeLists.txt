@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 4.4)
 project(starter C CXX)
 set(CMAKE_C_STANDARD 23)
 set(CMAKE_CXX_STANDARD 23)
-add_subdirectory(../../../cpp parley)
+add_subdirectory(../../../kits/cpp parley)
 
 # Your library goes here, as a static one. Its own CMake project can be added with add_subdirectory.
 add_library(starter_library STATIC starter_library.c)

@@ -1,5 +1,5 @@
 // The adapter: it keeps one instance of the library in each node, and converts its messages.
-#include "../../../cpp/kit.hpp"
+#include "../../../kits/cpp/kit.hpp"
 #include "starter_library.h"
 
 namespace kit = parley::kit;

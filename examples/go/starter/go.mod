@@ -4,4 +4,4 @@ go 1.19
 
 require parley v0.0.0
 
-replace parley => ../../../go/src/parley
+replace parley => ../../../kits/go/src/parley

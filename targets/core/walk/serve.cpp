@@ -28,7 +28,7 @@ void watch(boost::asio::steady_timer& timer, boost::asio::io_context& io, const 
 
 std::unique_ptr<explore::Walk> begin_walk(const Command& command, Experiment& experiment,
                                           const std::atomic<bool>& stop) {
-  if (experiment.is_plain) return walk_plain(experiment);
+  if (experiment.is_plain) return plugin<PlainPlugin>().walk(experiment);
   if (experiment.is_study)
     experiment.place().require("study").fail("expected a protocol or a system: a study has no states to walk through");
   const ProtocolEntry& entry = find_protocol(experiment);

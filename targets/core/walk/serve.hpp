@@ -16,4 +16,10 @@ VerbOutcome serve_walk(const VerbCall& call);
 VerbOutcome serve_states(const VerbCall& call, const Experiment& experiment, std::unique_ptr<explore::Walk> walk,
                          const world::Trace* trace);
 
+struct WalkPlugin : Plugin {
+  static constexpr const char* kName = "walk";
+  decltype(&serve_walk) of_file = serve_walk;
+  decltype(&serve_states) of_states = serve_states;
+};
+
 }  // namespace parley::cli

@@ -7,6 +7,7 @@
 #include "experiment/evidence.hpp"
 #include "experiment/scope.hpp"
 #include "net/foreign/json_scan.hpp"
+#include "support/cpu_clock.hpp"
 #include "support/error.hpp"
 #include "targets/foreign/figures/history_edn.hpp"
 #include "targets/foreign/idle_faults.hpp"

@@ -16,6 +16,7 @@
 #include "verbs/attack/findings.hpp"
 #include "verbs/command/instances.hpp"
 #include "verbs/command/settle.hpp"
+#include "verbs/core/protocol_entry.hpp"
 #include "verbs/test/engines.hpp"
 
 namespace parley {

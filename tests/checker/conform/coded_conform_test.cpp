@@ -7,6 +7,7 @@
 #include "models/readers/ta_reader.hpp"
 #include "tests/protocols/consensus/paxos/random_run.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley {
 namespace {
@@ -19,7 +20,7 @@ struct Checked {
 
 template <Process P>
 Checked check_runs(const typename P::Config& config, std::uint64_t runs) {
-  const ThresholdAutomaton model = read_model_file(source_dir() + "/models/" + std::string(P::kName) + ".ta");
+  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/" + std::string(P::kName) + ".ta");
   Checked checked;
   for (std::uint64_t seed = 0; seed < runs; ++seed) {
     testing::RandomRun<P> run(config, seed, 0);

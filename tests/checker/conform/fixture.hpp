@@ -19,6 +19,7 @@
 #include "tests/source_dir.hpp"
 #include "verbs/conform/conform_trace.hpp"
 #include "verbs/core/protocol_entry.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley::conform {
 
@@ -27,7 +28,7 @@ using nlohmann::json;
 using MixedState = faults::Mixed<bracha::Protocol>::State;
 
 inline const ThresholdAutomaton& model() {
-  static const ThresholdAutomaton automaton = read_model_file(source_dir() + "/models/bracha.ta");
+  static const ThresholdAutomaton automaton = cli::read_model_file(source_dir() + "/models/bracha.ta");
   return automaton;
 }
 

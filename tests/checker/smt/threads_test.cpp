@@ -10,12 +10,13 @@
 #include "checker/smt/verify.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley {
 namespace {
 
 ThresholdAutomaton model(const std::string& name) {
-  return read_model_file(source_dir() + "/models/" + name);
+  return cli::read_model_file(source_dir() + "/models/" + name);
 }
 
 // Two verdicts of each kind: with n >= 3t a process can be made to accept what others never will.

@@ -7,6 +7,7 @@
 
 #include "models/readers/ta_reader.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley::tightest_conditions {
 namespace {
@@ -21,7 +22,7 @@ Tightest tightest_of(const ThresholdAutomaton& model, const std::string& spec) {
 }
 
 TEST(Tightest, ReliableBroadcastNeedsMoreThanThreeTimesTheFaults) {
-  const ThresholdAutomaton model = read_model_file(kModels / "bracha.ta");
+  const ThresholdAutomaton model = cli::read_model_file(kModels / "bracha.ta");
   const Tightest relay = tightest_of(model, "relay");
   EXPECT_EQ(relay.condition, "n > 3 * t") << relay.reason;
   ASSERT_EQ(relay.next.size(), 2U);
@@ -33,13 +34,13 @@ TEST(Tightest, ReliableBroadcastNeedsMoreThanThreeTimesTheFaults) {
 }
 
 TEST(Tightest, AWeakerBoundIsFoundWhereItSuffices) {
-  const Tightest unforgeability = tightest_of(read_model_file(kModels / "bracha.ta"), "unforgeability");
+  const Tightest unforgeability = tightest_of(cli::read_model_file(kModels / "bracha.ta"), "unforgeability");
   EXPECT_NE(unforgeability.condition, "n > 3 * t");
   EXPECT_NE(unforgeability.condition, "");
 }
 
 TEST(Tightest, AStrongerBoundIsFoundWhereTheModelsOwnIsTooWeak) {
-  const ThresholdAutomaton weak = with_resilience(read_model_file(kModels / "bracha.ta"), "n > 2 * t");
+  const ThresholdAutomaton weak = with_resilience(cli::read_model_file(kModels / "bracha.ta"), "n > 2 * t");
   EXPECT_EQ(tightest_of(weak, "relay").condition, "n > 3 * t");
 }
 

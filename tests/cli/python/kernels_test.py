@@ -148,12 +148,6 @@ class Kernels(unittest.TestCase):
 
 
 class Protocols(Case):
-    def test_the_library_of_an_installation_can_be_loaded(self):
-        whole = {"PARLEY_LIBRARY": f"{os.path.dirname(PARLEY)}/whole/libparley.so", "PYTHONPATH": str(ROOT / "python")}
-        code = "from parley import kernels; print(len(kernels.encode(b'payload', 2, 5)))"
-        self.run_words(0, [sys.executable, "-B", "-c", code], env=os.environ | whole)
-        self.assertEqual(self.said, "5\n")
-
     def take(self, example):
         shutil.copytree(ROOT / "examples/python" / example, self.folder, dirs_exist_ok=True)
 

@@ -137,7 +137,7 @@ class Kit(DeclaredCases):
         names = {name for row in table.splitlines() if row.startswith("|") for name in re.findall(r"`(\w+)`", row)}
         self.assertGreater(len(names), 30)
         for files in ("go/src/parley/kit/*.go", "rust/src/*.rs", "cpp/*.hpp"):
-            code = re.sub(r'//.*|"[^"\n]*"', "", "".join(file.read_text() for file in ROOT.glob(files)))
+            code = re.sub(r'//.*|"[^"\n]*"', "", "".join(file.read_text() for file in ROOT.glob("kits/" + files)))
             words = {word.replace("_", "").lower() for word in re.findall(r"\w+", code)}
             self.assertEqual({name for name in names if name.replace("_", "").lower() not in words}, set(), files)
 

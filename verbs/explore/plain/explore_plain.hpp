@@ -7,6 +7,7 @@
 #include "checker/explore/walk.hpp"
 #include "experiment/experiment.hpp"
 #include "experiment/result.hpp"
+#include "modules/plugin.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
 namespace parley::cli {
@@ -15,5 +16,12 @@ namespace parley::cli {
 VerbResult explore_plain(const Experiment& experiment, const VerbOptions& verb);
 VerbResult replay_plain(const Experiment& experiment, const world::Trace& trace);
 std::unique_ptr<explore::Walk> walk_plain(const Experiment& experiment);
+
+struct PlainPlugin : Plugin {
+  static constexpr const char* kName = "plain";
+  decltype(&explore_plain) explore = explore_plain;
+  decltype(&replay_plain) replay = replay_plain;
+  decltype(&walk_plain) walk = walk_plain;
+};
 
 }  // namespace parley::cli

@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "experiment/result.hpp"
+#include "modules/plugin.hpp"
 #include "verbs/sweep/sweep.hpp"
 
 namespace parley::cli {
@@ -29,5 +30,11 @@ std::vector<SweepPoint> read_quantas(const nlohmann::json& document, const std::
 // Adds to the result of each point its `quantas` metrics, by their names and with their meaning, and a table of them
 // all.
 void add_quantas_metrics(const std::vector<SweepPoint>& points, VerbResult& result);
+
+struct QuantasReader : Plugin {
+  static constexpr const char* kName = "quantas";
+  decltype(&read_quantas) read = read_quantas;
+  decltype(&add_quantas_metrics) add_metrics = add_quantas_metrics;
+};
 
 }  // namespace parley::cli

@@ -7,6 +7,7 @@
 #include "models/readers/ta_reader.hpp"
 #include "net/world/world.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley::ben_or {
 namespace {
@@ -55,7 +56,7 @@ struct Checked {
 
 Checked check_runs(const Config& config, std::uint64_t runs) {
   const std::string name = config.byzantine ? "ben_or_byzantine" : "ben_or";
-  const ThresholdAutomaton model = read_model_file(source_dir() + "/models/" + name + ".ta");
+  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/" + name + ".ta");
   ProcessSet correct = ProcessSet::first(config.n);
   correct.erase(ProcessId{config.n - 1});
   Checked checked;

@@ -7,6 +7,7 @@
 #include "models/readers/ta_reader.hpp"
 #include "tests/protocols/consensus/paxos/random_run.hpp"
 #include "tests/source_dir.hpp"
+#include "verbs/verify/model_file.hpp"
 
 namespace parley::two_phase_commit {
 namespace {
@@ -18,7 +19,7 @@ struct Checked {
 };
 
 Checked check_runs(Config config, std::uint64_t runs) {
-  const ThresholdAutomaton model = read_model_file(source_dir() + "/models/two_phase_commit.ta");
+  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/two_phase_commit.ta");
   Checked checked;
   for (std::uint64_t seed = 0; seed < runs; ++seed) {
     parley::testing::RandomRun<Protocol> run(config, seed);

@@ -1,0 +1,15 @@
+// What the command line needs of runs on hosts, beside their verbs.
+#pragma once
+
+#include "cli/report/hosts/report.hpp"
+#include "deploy/hosts/verbs.hpp"
+#include "targets/protocol/verbs.hpp"
+
+namespace parley::cli {
+
+struct HostsPlugin : HostsVerbs {
+  decltype(&run_agent) agent = run_agent;
+  decltype(&hosts::write_report) write_page = hosts::write_report;
+};
+
+}  // namespace parley::cli

@@ -1,0 +1,18 @@
+#include "modules/plugin.hpp"
+
+#include <dlfcn.h>
+
+#include "modules/installation.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+const Plugin& load_plugin(const std::string& name) {
+  void* handle = dlopen(built_in_module("plugin_" + name).c_str(), RTLD_NOW | RTLD_LOCAL);
+  const void* table = handle == nullptr ? nullptr : dlsym(handle, "parley_plugin");
+  if (table == nullptr)  // NOLINTNEXTLINE(concurrency-mt-unsafe): glibc keeps the message per thread
+    throw EnvironmentError("cannot load a part of Parley: " + std::string(dlerror()));
+  return **static_cast<const Plugin* const*>(table);
+}
+
+}  // namespace parley::cli

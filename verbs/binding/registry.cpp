@@ -1,0 +1,56 @@
+#include <map>
+#include <mutex>
+
+#include "modules/catalog.hpp"
+#include "modules/loaded.hpp"
+#include "verbs/binding/entry.hpp"
+#include "verbs/core/hosted.hpp"
+
+namespace parley::cli {
+namespace {
+
+// Process-wide, as the loaded modules are.
+std::mutex entries_mutex;
+std::map<const ProtocolModule*, ProtocolEntry> entries_by_module;
+std::optional<HostedProtocol> loaded_hosted;
+
+ProtocolEntry& bound_entry(const ProtocolModule& loaded) {
+  const std::scoped_lock lock(entries_mutex);
+  if (!entries_by_module.contains(&loaded)) entries_by_module.emplace(&loaded, entry_of(loaded));
+  return entries_by_module.at(&loaded);
+}
+
+}  // namespace
+
+const ProtocolEntry& register_module(const ProtocolModule& described) {
+  return bound_entry(keep_linked_module(described));
+}
+
+void keep_hosted(const HostedProtocol& hosted, const std::filesystem::path& file) {
+  loaded_hosted = hosted;
+  hosted.guard(bound_entry(keep_hosted_module(*hosted.module, file, hosted.code)));
+}
+
+const HostedProtocol* hosted_protocol() {
+  return loaded_hosted ? &*loaded_hosted : nullptr;
+}
+
+const ProtocolEntry* protocol_named(std::string_view name) {
+  const ProtocolModule* loaded = module_named(name);
+  return loaded == nullptr ? nullptr : &bound_entry(*loaded);
+}
+
+const ProtocolEntry& find_protocol(const Experiment& experiment) {
+  return bound_entry(find_module(experiment));
+}
+
+const std::vector<ProtocolEntry>& registry() {
+  static const std::vector<ProtocolEntry> entries = [] {
+    std::vector<ProtocolEntry> all;
+    for (const ProtocolSummary& summary : protocol_summaries()) all.push_back(*protocol_named(summary.name));
+    return all;
+  }();
+  return entries;
+}
+
+}  // namespace parley::cli
