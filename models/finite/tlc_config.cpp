@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "models/readers/cfg_reader.hpp"
+#include "models/readers/tla/cfg_reader.hpp"
 
 namespace parley::finite {
 namespace {

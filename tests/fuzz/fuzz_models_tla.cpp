@@ -1,6 +1,6 @@
 // Any text as a module of TLA+: an automaton whose formulas have values, or an InputError.
 #include "models/readers/ta_writer.hpp"
-#include "models/readers/tla_reader.hpp"
+#include "models/readers/tla/tla_reader.hpp"
 #include "support/error.hpp"
 #include "tests/fuzz/automaton.hpp"
 #include "tests/fuzz/fuzz.hpp"

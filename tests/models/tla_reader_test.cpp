@@ -1,5 +1,5 @@
 // The TLA+ reader: the same automaton as in .ta, and the place and expectation of every kind of error.
-#include "models/readers/tla_reader.hpp"
+#include "models/readers/tla/tla_reader.hpp"
 
 #include <gtest/gtest.h>
 #include <string>
@@ -7,7 +7,7 @@
 
 #include "models/readers/ta_reader.hpp"
 #include "models/readers/ta_writer.hpp"
-#include "models/readers/tla_lexer.hpp"
+#include "models/readers/tla/tla_lexer.hpp"
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
 

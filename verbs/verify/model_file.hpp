@@ -2,7 +2,7 @@
 #pragma once
 
 #include "models/readers/ta_reader.hpp"
-#include "models/readers/tla_reader.hpp"
+#include "models/readers/tla/tla_reader.hpp"
 #include "modules/plugin.hpp"
 
 namespace parley::cli {

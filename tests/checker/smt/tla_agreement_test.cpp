@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "checker/smt/verify.hpp"
-#include "models/readers/tla_reader.hpp"
+#include "models/readers/tla/tla_reader.hpp"
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
 #include "tests/checker/smt/tla_interpreter.hpp"

@@ -4,7 +4,7 @@
 #include "checker/smt/verify.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "models/readers/ta_writer.hpp"
-#include "models/readers/tla_reader.hpp"
+#include "models/readers/tla/tla_reader.hpp"
 #include "support/error.hpp"
 
 namespace parley::tla_verdicts {

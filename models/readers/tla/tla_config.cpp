@@ -1,11 +1,11 @@
-#include "models/readers/tla_config.hpp"
+#include "models/readers/tla/tla_config.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <set>
 
-#include "models/readers/cfg_reader.hpp"
-#include "models/readers/tla_meaning.hpp"
+#include "models/readers/tla/cfg_reader.hpp"
+#include "models/readers/tla/tla_meaning.hpp"
 #include "support/error.hpp"
 
 namespace parley {

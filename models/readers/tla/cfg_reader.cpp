@@ -1,9 +1,9 @@
-#include "models/readers/cfg_reader.hpp"
+#include "models/readers/tla/cfg_reader.hpp"
 
 #include <charconv>
 
 #include "models/readers/ta_expression.hpp"
-#include "models/readers/tla_lexer.hpp"
+#include "models/readers/tla/tla_lexer.hpp"
 
 namespace parley {
 namespace {

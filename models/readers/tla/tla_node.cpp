@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include "models/readers/tla_syntax.hpp"
+#include "models/readers/tla/tla_syntax.hpp"
 
 namespace parley {
 

@@ -1,4 +1,4 @@
-#include "models/readers/tla_arithmetic.hpp"
+#include "models/readers/tla/tla_arithmetic.hpp"
 
 #include <algorithm>
 #include <stdexcept>

@@ -1,4 +1,4 @@
-#include "models/readers/tla_meaning.hpp"
+#include "models/readers/tla/tla_meaning.hpp"
 
 #include <algorithm>
 #include <charconv>

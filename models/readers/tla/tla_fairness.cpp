@@ -1,4 +1,4 @@
-#include "models/readers/tla_fairness.hpp"
+#include "models/readers/tla/tla_fairness.hpp"
 
 #include <algorithm>
 #include <map>

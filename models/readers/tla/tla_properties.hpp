@@ -1,8 +1,8 @@
 // What a TLA+ module asks to check: its theorems, the entries of its configuration, or its unused definitions.
 #pragma once
 
-#include "models/readers/tla_behavior.hpp"
-#include "models/readers/tla_config.hpp"
+#include "models/readers/tla/tla_behavior.hpp"
+#include "models/readers/tla/tla_config.hpp"
 
 namespace parley {
 

@@ -1,4 +1,4 @@
-#include "models/readers/tla_properties.hpp"
+#include "models/readers/tla/tla_properties.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "models/readers/tla_actions.hpp"
+#include "models/readers/tla/tla_actions.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,5 @@
-// The syntax tree of a TLA+ module, before names have a meaning.
+// The syntax tree of a TLA+ module, before names have a meaning. The grammar of models/finite/tla cannot give it: it
+// refuses brackets that reach left of their list's column, and groups `a => b => c` and `[] x <= y` differently.
 #pragma once
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "models/readers/tla_fairness.hpp"
+#include "models/readers/tla/tla_fairness.hpp"
 
 namespace parley {
 

@@ -1,4 +1,4 @@
-#include "models/readers/tla_expansion.hpp"
+#include "models/readers/tla/tla_expansion.hpp"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "models/readers/tla_behavior.hpp"
+#include "models/readers/tla/tla_behavior.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "models/readers/tla_meaning.hpp"
+#include "models/readers/tla/tla_meaning.hpp"
 
 namespace parley {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "models/readers/tla_syntax.hpp"
+#include "models/readers/tla/tla_syntax.hpp"
 
 namespace parley {
 

@@ -1,4 +1,4 @@
-#include "models/readers/tla_syntax.hpp"
+#include "models/readers/tla/tla_syntax.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "models/readers/ta_expression.hpp"
-#include "models/readers/tla_lexer.hpp"
+#include "models/readers/tla/tla_lexer.hpp"
 
 namespace parley {
 namespace {

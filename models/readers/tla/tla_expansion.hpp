@@ -7,7 +7,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
-#include "models/readers/tla_syntax.hpp"
+#include "models/readers/tla/tla_syntax.hpp"
 
 namespace parley {
 

@@ -1,4 +1,4 @@
-#include "models/readers/tla_reader.hpp"
+#include "models/readers/tla/tla_reader.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "models/readers/ta_writer.hpp"
-#include "models/readers/tla_properties.hpp"
+#include "models/readers/tla/tla_properties.hpp"
 #include "support/error.hpp"
 
 namespace parley {

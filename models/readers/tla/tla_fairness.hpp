@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "models/readers/tla_actions.hpp"
+#include "models/readers/tla/tla_actions.hpp"
 
 namespace parley {
 

@@ -1,4 +1,4 @@
-#include "models/readers/tla_lexer.hpp"
+#include "models/readers/tla/tla_lexer.hpp"
 
 #include <algorithm>
 #include <array>

@@ -11,9 +11,9 @@
 
 #include "models/automata/threshold_automaton.hpp"
 #include "models/readers/ta_expression.hpp"
-#include "models/readers/tla_arithmetic.hpp"
-#include "models/readers/tla_expansion.hpp"
-#include "models/readers/tla_syntax.hpp"
+#include "models/readers/tla/tla_arithmetic.hpp"
+#include "models/readers/tla/tla_expansion.hpp"
+#include "models/readers/tla/tla_syntax.hpp"
 
 namespace parley {
 
