@@ -1,4 +1,4 @@
-# Everything comes from the distribution's packages or from environment.yml; nothing is downloaded here.
+# Everything but the grammar of TLA+ comes from the distribution's packages or from environment.yml.
 if(EXISTS ${PROJECT_SOURCE_DIR}/build/unpacked/usr)  # packages that tools/setup.sh could not install beside the user's
   list(PREPEND CMAKE_PREFIX_PATH ${PROJECT_SOURCE_DIR}/build/unpacked/usr)
 endif()
@@ -32,10 +32,18 @@ add_library(parley_cadical INTERFACE)
 target_link_libraries(parley_cadical INTERFACE ${PARLEY_CADICAL_LIBRARY})
 target_include_directories(parley_cadical SYSTEM INTERFACE ${PARLEY_CADICAL_INCLUDE})
 
-# tools/setup.sh builds the grammar of TLA+. Without it, TLA+ needs the parser of the TLA+ tools.
+# The grammar of TLA+ is not packaged. tools/setup.sh compiles it for a checkout; a project that fetches Parley runs no
+# set-up, so there it is compiled here.
 pkg_check_modules(tree_sitter REQUIRED IMPORTED_TARGET tree-sitter)
 set(PARLEY_TLA_GRAMMAR ${PROJECT_SOURCE_DIR}/build/tla-grammar CACHE PATH "Where tools/tla_grammar.sh has written")
-file(GLOB grammar CONFIGURE_DEPENDS ${PARLEY_TLA_GRAMMAR}/grammar.o)
+set(grammar ${PARLEY_TLA_GRAMMAR}/grammar.o)
+if(NOT EXISTS ${grammar} AND NOT PROJECT_IS_TOP_LEVEL)
+  execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/tla_grammar.sh ${PARLEY_TLA_GRAMMAR})
+endif()
+if(NOT EXISTS ${grammar})
+  message(FATAL_ERROR "The grammar of TLA+ is missing. This command makes it, and needs npm:\n"
+                      "  ${PROJECT_SOURCE_DIR}/tools/tla_grammar.sh ${PARLEY_TLA_GRAMMAR}")
+endif()
 add_library(parley_tla_grammar INTERFACE)
 target_link_libraries(parley_tla_grammar INTERFACE PkgConfig::tree_sitter ${grammar})
 

@@ -85,6 +85,7 @@ step_libraries() {
 step_newest() (
   rm -rf build-newest/environment # so that the newest releases are chosen again
   parley_use_environment build-newest/environment
+  parley_install_grammar
   cmake -B build-newest -G Ninja "${parley_environment[@]}" -DPARLEY_CUDA=OFF
   mapfile -t targets < <(parley_test_targets build-newest -L '^quick$')
   ninja -C build-newest -j "$(parley_jobs)" "${targets[@]}"

@@ -225,8 +225,7 @@ parley_want() {
 
 parley_install_grammar() {
   [[ -f build/tla-grammar/grammar.o ]] || parley_want npm npm
-  tools/tla_grammar.sh build/tla-grammar ||
-    parley_say "could not install the grammar of TLA+, so TLA+ needs Java and its tests fail; see build/parley doctor"
+  tools/tla_grammar.sh build/tla-grammar || parley_fail "could not install the grammar of TLA+, which needs npm"
 }
 
 # The tests of docs/quint.md run Quint, which the distributions do not package.

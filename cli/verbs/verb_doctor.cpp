@@ -109,14 +109,6 @@ std::string remedy_for_servers() {
   return "allow user namespaces (attack --servers names the setting); in Docker, add --privileged";
 }
 
-std::string remedy_for_grammar() {
-#ifdef PARLEY_WITHOUT_TLA_GRAMMAR
-  return "install npm, then build again with ./run";
-#else
-  return "";
-#endif
-}
-
 std::vector<OptionalFeature> optional_features() {
   const std::string no_cuda = gpu::cuda_absence();
   return {
@@ -128,7 +120,6 @@ std::vector<OptionalFeature> optional_features() {
       {"rust", "libraries in Rust", remedy_for_rust()},
       {"virtual_time", "--virtual-time", remedy_for_virtual_time()},
       {"servers", "--servers", remedy_for_servers()},
-      {"tla_grammar", "TLA+ without Java", remedy_for_grammar()},
       {"tla", "the TLA+ tools, conform --tlc",
        unless_it_runs({"java", "-cp", variable_or("PARLEY_TLC", "/dev/null"), "--dry-run", "tla2sany.xml.XMLExporter"},
                       unless_it_runs({"java", "-version"}, "apt install default-jre-headless, and ") +

@@ -168,8 +168,7 @@ QuintOutput run_quint(const std::filesystem::path& file, const FiniteCommand& gi
 
 std::string tree_of_tla(const std::filesystem::path& file, const std::string& class_path,
                         finite::pluscal::Modules& algorithms, const std::atomic<bool>& stop) {
-  if (variable_or("PARLEY_TLA_PARSER") == "sany" || (!finite::has_tla_grammar() && !class_path.empty()))
-    return parse_with_sany(file, class_path, algorithms, stop);
+  if (variable_or("PARLEY_TLA_PARSER") == "sany") return parse_with_sany(file, class_path, algorithms, stop);
   const std::vector<std::string> entries = specs::class_path_entries(class_path);
   const auto second_opinion = [&] {
     try {

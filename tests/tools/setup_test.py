@@ -58,10 +58,10 @@ class Setup(unittest.TestCase):
         self.assertTrue((self.folder / "build/unpacked/usr/include").is_dir())
         self.assertEqual(self.call(0, "parley_missing newer"), "")
 
-    def test_the_grammar_is_optional(self):
+    def test_a_missing_grammar_stops_the_set_up(self):
         self.debian("npm")
         self.mock("apt-get", "exit 100")
-        self.assertIn("doctor", self.call(0, "parley_install_grammar"))
+        self.assertIn("grammar of TLA+, which needs npm", self.call(2, "parley_install_grammar"))
 
     def test_without_apt_and_conda_it_names_what_is_missing_and_the_way_to_get_it(self):
         self.assertRegex(self.call(2, "parley_install"), r"missing: g\+\+ cmake .* no apt.* micromamba")

@@ -210,7 +210,6 @@ Module module_of(std::string_view text, const std::string& file) {
   const Region region(text);
   const std::size_t start = find_algorithm(text, region.is_marked());
   if (start == kNowhere) return {};
-  if (!has_tla_grammar()) return untranslated(file, "this build has no grammar of TLA+; the stored translation is");
   if (!region.is_marked() && has_word(without_comments(text.substr(0, text.rfind("===="))), " VARIABLE VARIABLES "))
     return untranslated(file, "the module declares variables and has no lines BEGIN TRANSLATION and END TRANSLATION");
   try {

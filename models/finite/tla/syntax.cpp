@@ -12,8 +12,7 @@
 #include "models/finite/tla/syntax_error.hpp"
 #include "support/text_file.hpp"
 
-// Null in a build without the grammar.
-extern "C" [[gnu::weak]] const TSLanguage* tree_sitter_tlaplus();
+extern "C" const TSLanguage* tree_sitter_tlaplus();
 
 namespace parley::finite {
 namespace {
@@ -117,8 +116,8 @@ OwnedTree faultless_tree(const std::string& text, std::string_view written, cons
   ParseWatch watch{1000 * text.size()};
   for (const bool is_watched : {false, true}) {
     const std::unique_ptr<TSParser, void (*)(TSParser*)> parser(ts_parser_new(), ts_parser_delete);
-    if (!has_tla_grammar() || !ts_parser_set_language(parser.get(), tree_sitter_tlaplus()))
-      Place{file}.refuse("this build of Parley has no grammar of TLA+; run ./run, or name tla2tools.jar in PARLEY_TLC");
+    if (!ts_parser_set_language(parser.get(), tree_sitter_tlaplus()))
+      Place{file}.refuse("this release of libtree-sitter cannot load the grammar of TLA+");
     if (is_watched) ts_parser_set_logger(parser.get(), {&watch, ParseWatch::note});
     const std::chrono::microseconds limit(is_watched ? 0 : 2 * std::ssize(text));
     OwnedTree tree(parse_until_stopped(parser.get(), text, watch, limit), ts_tree_delete);
@@ -195,10 +194,6 @@ std::size_t next_header(std::string_view text, std::size_t from) {
 }
 
 }  // namespace
-
-bool has_tla_grammar() {
-  return tree_sitter_tlaplus != nullptr;
-}
 
 std::string without_comments(std::string_view text) {
   std::string kept;

@@ -18,9 +18,6 @@ struct Syntax {
   const Syntax& operator[](std::size_t at) const { return parts.at(at); }
 };
 
-// False if Parley was built without it.
-bool has_tla_grammar();
-
 // The text from the first module's header on, with spaces for comments. Lines and columns stay as they are.
 std::string without_comments(std::string_view text);
 
