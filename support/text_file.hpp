@@ -14,8 +14,6 @@ std::string normalize_text(std::string bytes);
 // The normalized content. Throws InputError if the file is unreadable, binary or larger than `max_mib`.
 std::string read_text_file(const std::filesystem::path& path, std::size_t max_mib);
 
-std::string to_utf8(std::u16string_view units);
-
 std::string_view trim(std::string_view text);
 
 // Removes the first line from `text` and returns it without its LF.

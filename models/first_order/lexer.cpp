@@ -61,8 +61,6 @@ std::vector<Token> tokenize(std::string_view text, std::string_view file) {
   Token here;
   here.file = file;
   if (text.size() > std::size_t{4} << 20) reject(here, "at most 4 MiB", "a larger model");
-  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) reject(here, "UTF-8", "UTF-16");
-  if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
   std::vector<Token> tokens;
   while (!text.empty()) {
     if (text[0] == '\n' || text[0] == '\r') {

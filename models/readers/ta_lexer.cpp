@@ -39,7 +39,6 @@ class Lexer {
   Lexer(std::string_view text, std::string_view file_name) : text_(text), file_name_(file_name) {}
 
   std::vector<Token> run() {
-    if (rest().starts_with("\xEF\xBB\xBF")) at_ += 3;
     std::vector<Token> tokens;
     for (skip_blanks(); at_ < text_.size(); skip_blanks()) push_token(tokens, next(), file_name_);
     tokens.push_back(token(TokenKind::kEnd, 0));

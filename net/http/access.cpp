@@ -6,6 +6,7 @@
 #include <sodium/utils.h>
 
 #include "support/error.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::http {
 namespace {
@@ -70,17 +71,14 @@ bool tokens_equal(std::string_view a, std::string_view b) {
 
 std::string read_token_file(const std::string& path) {
   constexpr std::streamsize kMaxBytes = 4096;
-  constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
   std::ifstream in(path, std::ios::binary);
   std::string token(kMaxBytes + 1, '\0');
   in.read(token.data(), kMaxBytes + 1);
   if (!in.eof()) throw InputError(path, "", "expected a readable token file of at most 4096 bytes");
   token.resize(static_cast<std::size_t>(in.gcount()));
-  if (token.starts_with(kByteOrderMark)) token.erase(0, kByteOrderMark.size());
-  token.erase(token.find_last_not_of(" \t\r\n") + 1);
-  token.erase(0, token.find_first_not_of(" \t\r\n"));
+  token = std::string(support::trim(support::normalize_text(token)));
   if (token.empty() || !std::all_of(token.begin(), token.end(), [](char c) { return c > ' ' && c <= '~'; }))
-    throw InputError(path, "", "expected one token of printable ASCII without spaces, saved as ASCII or UTF-8");
+    throw InputError(path, "", "expected one token of printable ASCII without spaces");
   return token;
 }
 

@@ -8,6 +8,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/place.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::cli {
 namespace {
@@ -61,7 +62,9 @@ VerbOutcome replay_first_order_run(const VerbCall& call) {
       root.require("format").one_of({"parley-pyv-run-1", kFirstOrderRunFormat, kFirstOrderLassoFormat}) == 0;
   const auto read_model = is_run_1 ? first_order::read_pyv_of_run_1 : first_order::read_pyv;
   root.only({"format", "model", "property", "universe", "states", "steps", "loop"});
-  const first_order::Model model = read_model(root.require("model").text(), result.file + ": /model");
+  // Releases up to 0.8 stored the model with its byte order mark.
+  const std::string text = support::normalize_text(std::string(root.require("model").text()));
+  const first_order::Model model = read_model(text, result.file + ": /model");
   const std::string property = root.require("property").text();
   const first_order::Run run = read_first_order_run(root);
   if (!first_order::violates(model, property, run))

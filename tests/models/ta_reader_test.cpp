@@ -1,6 +1,7 @@
 // The reader: what it understands, and the place and expectation of every kind of error.
 #include "models/readers/ta_reader.hpp"
 
+#include <fstream>
 #include <gtest/gtest.h>
 #include <string>
 #include <string_view>
@@ -215,11 +216,21 @@ TEST(TaReader, FilesThatCannotBeRead) {
     }
     return std::string("accepted");
   };
-  EXPECT_EQ(expectation_for("/nowhere/at-all.ta"), "expected a model file, found nothing there");
+  EXPECT_EQ(expectation_for("/nowhere/at-all.ta"), "expected a readable file, found none");
   const std::filesystem::path folder = std::filesystem::path(testing::TempDir()) / "folder.ta";
   std::filesystem::create_directories(folder);
-  EXPECT_EQ(expectation_for(folder), "expected a model file, found a folder");
+  EXPECT_EQ(expectation_for(folder), "expected a file, found a folder");
   EXPECT_EQ(expectation_for("model.txt"), "expected the extension .ta, .eta or .tla, found '.txt'");
+}
+
+TEST(TaReader, FilesMayHaveAByteOrderMarkOrBeUtf16) {
+  std::string wide = "\xff\xfe";
+  for (const char character : std::string_view(kSmall)) wide += {character, '\0'};
+  const std::filesystem::path path = std::filesystem::path(testing::TempDir()) / "encoded.ta";
+  for (const std::string& bytes : {wide, std::string("\xef\xbb\xbf").append(kSmall)}) {
+    std::ofstream(path, std::ios::binary) << bytes;
+    EXPECT_EQ(read_model_file(path), read_ta(kSmall, "small.ta"));
+  }
 }
 
 TEST(Resilience, ReplacesTheConditionOverTheSameParameters) {

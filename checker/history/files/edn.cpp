@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <charconv>
 
+#include <boost/locale/encoding_utf.hpp>
+
 #include "support/error.hpp"
-#include "support/text_file.hpp"
 
 namespace parley::history {
 namespace {
@@ -138,10 +139,16 @@ std::string EdnReader::read_string() {
     text.append(rest_.begin(), end);
     rest_ = {end, rest_.end()};
     if (take('"')) return text;
+    const std::string_view written = rest_;
     std::u16string units;
     while (rest_.starts_with("\\u")) units += read_code_unit();
-    text += support::to_utf8(units);
-    if (!units.empty()) continue;
+    if (!units.empty()) {
+      // Half a surrogate pair has no UTF-8. It stays as written, so that different strings stay different.
+      const std::string decoded = boost::locale::conv::utf_to_utf<char>(units);
+      const bool is_whole = boost::locale::conv::utf_to_utf<char16_t>(decoded) == units;
+      text += is_whole ? std::string_view(decoded) : written.substr(0, written.size() - rest_.size());
+      continue;
+    }
     const std::size_t escape = rest_.size() > 1 ? kEscapes.find(rest_[1]) : std::string_view::npos;
     if (escape == std::string_view::npos) fail("expected a string escape, found " + std::string(rest_.substr(0, 2)));
     text += kEscaped[escape];

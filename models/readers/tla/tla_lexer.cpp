@@ -43,8 +43,7 @@ class TlaLexer {
 
   std::vector<Token> run(bool is_module) {
     std::vector<Token> tokens;
-    if (rest().starts_with("\xEF\xBB\xBF")) at_ += 3;
-    if (is_module) advance(std::max(start_of_module(), at_) - at_);
+    if (is_module) advance(start_of_module());
     for (skip_blanks(); at_ < text_.size(); skip_blanks()) {
       push_token(tokens, next(), file_name_);
       if (tokens.back().text == kEndOfModule) break;

@@ -64,6 +64,7 @@ TEST(HistoryFile, ValuesKeepTheirTypes) {
   EXPECT_EQ(checked(logged(":write 1") + logged(":read nil")), "violated");
   EXPECT_EQ(checked(logged(":write {:a 1 :b 2}") + logged(":read {:b 2, :a 1}")), "holds");
   EXPECT_EQ(EdnReader(R"("\u00e9\ud83d\ude00\n")", "h").read().text, "é😀\n");
+  EXPECT_EQ(EdnReader(R"("a\ud83db")", "h").read().text, R"(a\ud83db)");
   const std::string appends = logged(":get \"\"") + logged(":append \"a\"") + logged(":append \"b\"");
   EXPECT_EQ(checked(appends + logged(":get \"ab\"")), "holds");
   EXPECT_EQ(checked(appends + logged(":get \"ba\"")), "violated");
