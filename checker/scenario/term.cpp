@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <fmt/format.h>
 
 #include "checker/scenario/json_terms.hpp"
 #include "checker/scenario/pairing.hpp"
@@ -11,13 +12,11 @@ namespace parley::scenario {
 namespace {
 
 std::string in_quotes(const std::string& text) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string out = "\"";
   for (const char character : text) {
     const auto byte = static_cast<unsigned char>(character);
     if (character == '"' || character == '\\') out += '\\';
-    out += byte >= ' ' && byte <= '~' ? std::string{character}
-                                      : std::string{'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]};
+    out += byte >= ' ' && byte <= '~' ? std::string{character} : fmt::format("\\x{:02x}", byte);
   }
   return out + '"';
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <fmt/format.h>
 
 #include "support/error.hpp"
 
@@ -29,9 +30,7 @@ bool is_printable(char c) {
 }
 
 std::string in_hexadecimal(char c) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  const auto byte = static_cast<unsigned char>(c);
-  return {'\\', 'x', kDigits[byte >> 4], kDigits[byte & 15]};
+  return fmt::format("\\x{:02X}", static_cast<unsigned char>(c));
 }
 
 class Lexer {

@@ -1,9 +1,11 @@
 #include "net/world/trace.hpp"
 
+#include <algorithm>
 #include <array>
 #include <fstream>
 #include <istream>
 #include <limits>
+#include <sodium/utils.h>
 #include <system_error>
 #include <utility>
 
@@ -246,31 +248,19 @@ ProcessSet correct_in(const Trace& trace, std::uint32_t processes) {
 }
 
 std::string to_hex(const Bytes& bytes) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  text.reserve(2 * bytes.size());
-  for (const std::byte byte : bytes) {
-    text += digits[std::to_integer<unsigned>(byte) >> 4];
-    text += digits[std::to_integer<unsigned>(byte) & 15];
-  }
+  std::string text(2 * bytes.size(), '\0');
+  sodium_bin2hex(text.data(), text.size() + 1, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
   return text;
 }
 
 std::optional<Bytes> from_hex(std::string_view text) {
-  if (text.size() % 2 != 0) return std::nullopt;
-  const auto digit = [](char c) -> int {
-    if (c >= '0' && c <= '9') return c - '0';
-    if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-    return -1;
-  };
-  Bytes bytes;
-  bytes.reserve(text.size() / 2);
-  for (std::size_t at = 0; at < text.size(); at += 2) {
-    const int high = digit(text[at]);
-    const int low = digit(text[at + 1]);
-    if (high < 0 || low < 0) return std::nullopt;
-    bytes.push_back(static_cast<std::byte>(high * 16 + low));
-  }
+  if (text.empty()) return Bytes();
+  // Steps are compared by their text, so bytes have one spelling.
+  if (text.size() % 2 != 0 || std::ranges::any_of(text, [](char c) { return c >= 'A' && c <= 'F'; }))
+    return std::nullopt;
+  Bytes bytes(text.size() / 2);
+  auto* const out = reinterpret_cast<unsigned char*>(bytes.data());
+  if (sodium_hex2bin(out, bytes.size(), text.data(), text.size(), nullptr, nullptr, nullptr) != 0) return std::nullopt;
   return bytes;
 }
 

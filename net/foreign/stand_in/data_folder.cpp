@@ -1,5 +1,7 @@
 #include "net/foreign/stand_in/data_folder.hpp"
 
+#include <fmt/format.h>
+
 #include "net/foreign/json_scan.hpp"
 #include "tracer/system.hpp"
 
@@ -11,12 +13,11 @@ constexpr std::uintmax_t kMostDataMib = 64;
 
 // A JSON string of any bytes, in which text stays readable.
 std::string percent_encoded(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string text = "\"";
   for (const char byte : bytes) {
     const auto code = static_cast<unsigned char>(byte);
     if (code < ' ' || code > '~' || byte == '%' || byte == '"' || byte == '\\') {
-      text += {'%', kDigits[code / 16], kDigits[code % 16]};
+      text += fmt::format("%{:02x}", code);
     } else {
       text += byte;
     }
