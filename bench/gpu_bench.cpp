@@ -7,15 +7,12 @@
 #include <ctime>
 #include <fmt/format.h>
 #include <functional>
+#include <isa-l/erasure_code.h>
 #include <memory>
 #include <openssl/evp.h>
 #include <sodium.h>
 #include <string_view>
 #include <vector>
-
-#if __has_include(<isa-l/erasure_code.h>)
-#include <isa-l/erasure_code.h>
-#endif
 
 #include "gpu/arith/modular.hpp"
 #include "gpu/cpu/codes.hpp"
@@ -72,7 +69,6 @@ void compare(std::string_view what, const Side& ours, const Side& theirs, double
              theirs.name, median(their_rates), median(ratios), ratios.size());
 }
 
-#if __has_include(<isa-l/erasure_code.h>)
 // The library as its own benchmark calls it, on the columns of a batch.
 class IsalCode {
  public:
@@ -100,7 +96,6 @@ class IsalCode {
   std::vector<std::uint8_t*> in_;
   std::vector<std::uint8_t*> out_;
 };
-#endif
 
 #if defined(__x86_64__)
 [[gnu::target_clones("avx2", "default")]]
@@ -242,18 +237,9 @@ class Bench {
       const auto bytes = static_cast<double>(batch.input.size());
       const Side portable{"without instruction sets", [&] { cpu::code_portable(batch, 0, batch.size()); }};
       compare(fmt::format("Reed-Solomon ({},{}), 2^8", data, parity), ours(batch), portable, bytes, "B", seconds_);
-#if __has_include(<isa-l/erasure_code.h>)
       IsalCode isal(batch);
       compare(fmt::format("Reed-Solomon ({},{}), itself", data, parity), ours(batch),
               {"ISA-L, tables made before", [&] { isal.run(); }}, bytes, "B", seconds_);
-#endif
-#if defined(__x86_64__)
-      const Side own{"own AVX2", [&] {
-                       const auto tables = cpu::half_byte_tables<Binary8>(batch.coefficients);
-                       cpu::code_avx2(batch, tables, 0, batch.size());
-                     }};
-      compare(fmt::format("Reed-Solomon ({},{}), as chosen", data, parity), ours(batch), own, bytes, "B", seconds_);
-#endif
     }
   }
 

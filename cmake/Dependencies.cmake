@@ -13,8 +13,8 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(zlib REQUIRED IMPORTED_TARGET zlib)
-pkg_check_modules(isal IMPORTED_TARGET libisal)  # codes over GF(2^8); without it the project's own are used
-pkg_check_modules(openssl IMPORTED_TARGET libcrypto)  # SHA-2 of a lone message; without it libsodium's is used
+pkg_check_modules(isal REQUIRED IMPORTED_TARGET libisal)  # codes over GF(2^8)
+pkg_check_modules(openssl REQUIRED IMPORTED_TARGET libcrypto)  # SHA-2 of a lone message
 option(PARLEY_MPI "Share work among the ranks of mpirun, where MPI is found" ON)
 if(PARLEY_MPI)
   set(MPI_CXX_SKIP_MPICXX ON)  # the C interface alone
@@ -64,5 +64,4 @@ if(PARLEY_TESTS OR PARLEY_FUZZ)
 endif()
 if(PARLEY_BENCH)
   find_package(benchmark REQUIRED)
-  pkg_check_modules(openssl REQUIRED IMPORTED_TARGET libcrypto)  # what bench/gpu_bench.cpp compares with
 endif()

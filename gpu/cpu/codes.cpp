@@ -2,10 +2,7 @@
 
 #include <algorithm>
 #include <bit>
-
-#ifdef PARLEY_ISAL
 #include <isa-l/erasure_code.h>
-#endif
 
 namespace parley::gpu::cpu {
 
@@ -33,7 +30,6 @@ void add_product_16(std::uint16_t factor, const std::uint8_t* in, std::uint8_t* 
   }
 }
 
-#ifdef PARLEY_ISAL
 void code_isal(const CodeBatch& batch, std::size_t first, std::size_t last) {
   std::vector<std::uint8_t> matrix(batch.coefficients.begin(), batch.coefficients.end());
   std::vector<std::uint8_t> tables(32 * matrix.size());
@@ -49,7 +45,6 @@ void code_isal(const CodeBatch& batch, std::size_t first, std::size_t last) {
   ec_init_tables(columns, rows, matrix.data(), tables.data());
   ec_encode_data(static_cast<int>(last - first), columns, rows, tables.data(), in.data(), out.data());
 }
-#endif
 
 }  // namespace
 
@@ -66,16 +61,10 @@ void code_portable(const CodeBatch& batch, std::size_t first, std::size_t last) 
 }
 
 void run([[maybe_unused]] const Context& context, const CodeBatch& batch, std::size_t first, std::size_t last) {
-#ifdef PARLEY_ISAL
   if (batch.field == CodeField::kBinary8) return code_isal(batch, first, last);
-#endif
 #if defined(__x86_64__)
-  if (context.features.avx2 && last - first >= 64) {
-    const std::vector<std::uint8_t> tables = batch.field == CodeField::kBinary8
-                                                 ? half_byte_tables<Binary8>(batch.coefficients)
-                                                 : half_byte_tables<Binary16>(batch.coefficients);
-    first = code_avx2(batch, tables, first, last);
-  }
+  if (context.features.avx2 && last - first >= 64)
+    first = code_avx2(batch, half_byte_tables<Binary16>(batch.coefficients), first, last);
 #endif
   if (first < last) code_portable(batch, first, last);
 }

@@ -42,7 +42,7 @@ std::vector<std::uint8_t> half_byte_tables(std::span<const std::uint16_t> factor
 
 // The bytes [first, last) of all output blocks.
 void code_portable(const CodeBatch& batch, std::size_t first, std::size_t last);
-// With AVX2, whole groups of 64 bytes; returns where it stopped. `tables` are those of the coefficients.
+// Over GF(2^16) with AVX2, whole groups of 64 bytes; returns where it stopped. `tables` are those of the coefficients.
 std::size_t code_avx2(const CodeBatch& batch, std::span<const std::uint8_t> tables, std::size_t first,
                       std::size_t last);
 

@@ -29,31 +29,7 @@ void add(__m256i& sum, __m256i other) {
   sum = _mm256_xor_si256(sum, other);
 }
 
-// Rows `row` to `row + Rows - 1` at byte `at`.
-template <std::size_t Rows>
-void rows_8(const CodeBatch& batch, const std::uint8_t* tables, std::size_t row, std::size_t at) {
-  std::array<__m256i, 2 * Rows> sums{};
-  for (std::size_t c = 0; c < batch.columns; ++c) {
-    const std::uint8_t* in = batch.input.data() + c * batch.length + at;
-    const __m256i first = load(in);
-    const __m256i second = load(in + 32);
-    const std::array<__m256i, 4> halves{low_halves(first), high_halves(first), low_halves(second), high_halves(second)};
-    for (std::size_t r = 0; r < Rows; ++r) {
-      const std::uint8_t* entry = tables + 32 * ((row + r) * batch.columns + c);
-      const __m256i low = table(entry);
-      const __m256i high = table(entry + 16);
-      add(sums[2 * r], _mm256_xor_si256(_mm256_shuffle_epi8(low, halves[0]), _mm256_shuffle_epi8(high, halves[1])));
-      add(sums[2 * r + 1], _mm256_xor_si256(_mm256_shuffle_epi8(low, halves[2]), _mm256_shuffle_epi8(high, halves[3])));
-    }
-  }
-  for (std::size_t r = 0; r < Rows; ++r) {
-    std::uint8_t* out = batch.output.data() + (row + r) * batch.length + at;
-    store(out, sums[2 * r]);
-    store(out + 32, sums[2 * r + 1]);
-  }
-}
-
-// Symbols of 16 bits: their low bytes and their high bytes are gathered first.
+// Rows `row` to `row + Rows - 1` at byte `at`. The symbols' low bytes and their high bytes are gathered first.
 template <std::size_t Rows>
 void rows_16(const CodeBatch& batch, const std::uint8_t* tables, std::size_t row, std::size_t at) {
   std::array<__m256i, 2 * Rows> sums{};
@@ -82,12 +58,7 @@ void rows_16(const CodeBatch& batch, const std::uint8_t* tables, std::size_t row
 
 template <std::size_t Rows>
 void rows_of(const CodeBatch& batch, const std::uint8_t* tables, std::size_t row, std::size_t first, std::size_t last) {
-  for (std::size_t at = first; at < last; at += kStep) {
-    if (batch.field == CodeField::kBinary8)
-      rows_8<Rows>(batch, tables, row, at);
-    else
-      rows_16<Rows>(batch, tables, row, at);
-  }
+  for (std::size_t at = first; at < last; at += kStep) rows_16<Rows>(batch, tables, row, at);
 }
 
 }  // namespace

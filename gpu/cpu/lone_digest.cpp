@@ -1,10 +1,7 @@
 #include "gpu/cpu/lone_digest.hpp"
 
-#include <sodium.h>
-
-#ifdef PARLEY_OPENSSL
 #include <openssl/sha.h>
-#endif
+#include <sodium.h>
 
 namespace parley::gpu::cpu {
 
@@ -26,7 +23,6 @@ void lone_digest(Hash hash, std::span<const std::uint8_t> head, std::span<const 
     crypto_generichash_final(&state, digest, digest_bytes(hash));
     return;
   }
-#ifdef PARLEY_OPENSSL
   // Unlike EVP, these functions take no lock, allocate nothing and read no configuration.
   if (hash == Hash::kSha256) {
     SHA256_CTX state;
@@ -39,19 +35,6 @@ void lone_digest(Hash hash, std::span<const std::uint8_t> head, std::span<const 
     absorb(state, SHA512_Update);
     SHA512_Final(digest, &state);
   }
-#else
-  if (hash == Hash::kSha256) {
-    crypto_hash_sha256_state state;
-    crypto_hash_sha256_init(&state);
-    absorb(state, crypto_hash_sha256_update);
-    crypto_hash_sha256_final(&state, digest);
-  } else {
-    crypto_hash_sha512_state state;
-    crypto_hash_sha512_init(&state);
-    absorb(state, crypto_hash_sha512_update);
-    crypto_hash_sha512_final(&state, digest);
-  }
-#endif
 }
 
 }  // namespace parley::gpu::cpu

@@ -1,4 +1,4 @@
-// The digest of one message. Lanes do not help it, so it comes from the fastest library that the build has.
+// The digest of one message. Lanes do not help it, so it comes from OpenSSL, or for BLAKE2b from libsodium.
 #pragma once
 
 #include <span>

@@ -43,7 +43,7 @@ void check_products(CodeField field, Samples& samples, std::size_t columns, std:
   cpu::code_portable(batch, 0, length);
   EXPECT_EQ(output, expected);
 #if defined(__x86_64__)
-  if (!cpu::detect_features().avx2) return;
+  if (field != CodeField::kBinary16 || !cpu::detect_features().avx2) return;
   std::fill(output.begin(), output.end(), std::uint8_t{1});
   const auto tables = cpu::half_byte_tables<Field>(coefficients);
   cpu::code_portable(batch, cpu::code_avx2(batch, tables, 0, length), length);
