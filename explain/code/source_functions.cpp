@@ -5,7 +5,9 @@
 #include <span>
 #include <utility>
 
+#include "support/cpp_tokens.hpp"
 #include "support/replace.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::explain {
 namespace {
@@ -20,35 +22,13 @@ bool is_name_character(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
 }
 
-std::size_t code_token_length(std::string_view text) {
-  const auto through = [&](const std::string& end) { return std::min(text.find(end, 2), text.size()) + end.size(); };
-  if (text.starts_with("/*")) return through("*/");
-  if (text.starts_with("R\"")) return through(")" + std::string(text.substr(2, text.find('(') - 2)) + "\"");
-  if (text.starts_with("::")) return 2;
-  std::size_t length = 1;
-  if (const bool is_literal = text[0] == '"' || text[0] == '\'';
-      is_literal || text[0] == '#' || text.starts_with("//")) {
-    while (length < text.size() && text[length] != '\n' && !(is_literal && text[length] == text[0]))
-      length += text[length] == '\\' ? 2U : 1U;
-    return length + 1;
-  }
-  const bool is_number = text[0] >= '0' && text[0] <= '9';
-  while (is_name_character(text[0]) && length < text.size() &&
-         (is_name_character(text[length]) || (is_number && text[length] == '\'')))
-    ++length;
-  return length;
-}
-
 std::vector<CodeToken> code_tokens(std::string_view text) {
-  std::vector<CodeToken> tokens;
-  for (std::uint32_t line = 1; !text.empty();) {
-    const std::string_view token = text.substr(0, code_token_length(text));
-    const bool is_comment = token[0] == '#' || (token[0] == '/' && token.size() > 1);
-    if (!is_comment && std::isgraph(static_cast<unsigned char>(token[0])) != 0) tokens.push_back({token, line});
-    line += static_cast<std::uint32_t>(std::ranges::count(token, '\n'));
-    text.remove_prefix(token.size());
-  }
-  return tokens;
+  std::vector<CodeToken> found;
+  support::CppTokens tokens(text);
+  CodeToken last{text, 1};
+  for (std::string_view token; !(token = tokens.next()).empty(); found.push_back(last))
+    last = {token, last.line + static_cast<std::uint32_t>(std::count(last.text.data(), token.data(), '\n'))};
+  return found;
 }
 
 // The bracket that closes the one at `at`, or the last token.
@@ -226,8 +206,7 @@ std::vector<CodeToken> as_if_cpp(CodeTokens python) {
 }  // namespace
 
 std::vector<SourceFunction> functions_in(const std::string& file, std::string_view text) {
-  std::string plain(text);
-  replace_all(plain, "\r\n", "\n");
+  std::string plain = support::normalize_text(std::string(text));
   replace_all(plain, "\t", "    ");
   std::vector<std::string> lines(1);
   for (const char c : plain) c == '\n' ? void(lines.emplace_back()) : lines.back().push_back(c);

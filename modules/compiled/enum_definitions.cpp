@@ -3,29 +3,30 @@
 #include <fmt/format.h>
 #include <optional>
 
-#include "modules/compiled/cpp_tokens.hpp"
+#include "support/cpp_tokens.hpp"
 
 namespace parley::cli {
 namespace {
 
 // Reads from "enum" to "{". No name if that is no definition with a fixed underlying type.
-std::optional<std::string_view> read_enum_head(CppTokens& tokens) {
+std::optional<std::string_view> read_enum_head(support::CppTokens& tokens) {
   std::string_view name;
   bool is_scoped = false;
   bool has_base = false;
   for (std::string_view token; (token = tokens.next()) != "{"; tokens.skip_group(token)) {
-    const bool is_plain = is_cpp_identifier(token) || token == "::" || token == ":" || token == "(" || token == "[";
+    const bool is_plain =
+        support::is_cpp_identifier(token) || token == "::" || token == ":" || token == "(" || token == "[";
     if (token.empty() || token == ";" || token == ")" || !(is_plain || is_scoped || has_base)) return std::nullopt;
     is_scoped |= token == "class" || token == "struct";
     has_base |= token == ":";
-    if (!has_base && is_cpp_identifier(token)) name = token;
+    if (!has_base && support::is_cpp_identifier(token)) name = token;
   }
   return is_scoped || has_base ? std::optional(name) : std::nullopt;
 }
 
 // A comma may also separate template arguments, which only a compiler can tell. The header tests each candidate, but
 // a keyword would be a syntax error there.
-std::vector<std::string> read_enum_body(CppTokens& tokens) {
+std::vector<std::string> read_enum_body(support::CppTokens& tokens) {
   constexpr std::string_view kKeywords =
       " bool char char8_t char16_t char32_t wchar_t short int long signed unsigned float double void true false "
       "nullptr "
@@ -33,9 +34,9 @@ std::vector<std::string> read_enum_body(CppTokens& tokens) {
   std::vector<std::string> candidates;
   std::string_view before = ",";
   for (std::string_view token = tokens.next(); !token.empty() && token != "}"; token = tokens.next()) {
-    if (before == "," && is_cpp_identifier(token) &&
+    if (before == "," && support::is_cpp_identifier(token) &&
         kKeywords.find(fmt::format(" {} ", token)) == std::string_view::npos) {
-      const std::string_view after = CppTokens(tokens).next();
+      const std::string_view after = support::CppTokens(tokens).next();
       if (after == "," || after == "=" || after == "}" || after == "[" || after.starts_with("__attribute"))
         candidates.emplace_back(token);
     }
@@ -76,7 +77,7 @@ struct parley::names::Definition<E> {{
 
 std::set<EnumDefinition> find_enum_definitions(std::string_view preprocessed) {
   std::set<EnumDefinition> found;
-  CppTokens tokens(preprocessed);
+  support::CppTokens tokens(preprocessed);
   for (std::string_view token = tokens.next(); !token.empty(); token = tokens.next()) {
     if (token != "enum") continue;
     if (const auto name = read_enum_head(tokens)) found.insert({std::string(*name), read_enum_body(tokens)});

@@ -5,8 +5,10 @@
 #include <cctype>
 #include <set>
 
+#include "support/cpp_tokens.hpp"
 #include "support/document_file.hpp"
 #include "support/error.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::cli {
 namespace {
@@ -15,20 +17,6 @@ namespace fs = std::filesystem;
 
 bool is_word_character(char c) {
   return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_';
-}
-
-// The length of the comment, string, word or single character that `text` begins with.
-std::size_t token_length(std::string_view text) {
-  if (text.starts_with("//")) return text.find('\n');
-  if (text.starts_with("/*")) return std::min(text.find("*/", 2), text.size()) + 2;
-  std::size_t length = 1;
-  if (text[0] == '"') {
-    while (length < text.size() && text[length] != '"' && text[length] != '\n')
-      length += text[length] == '\\' ? 2U : 1U;
-    return length + 1;
-  }
-  while (length < text.size() && is_word_character(text[0]) && is_word_character(text[length])) ++length;
-  return length;
 }
 
 std::set<fs::path> code_files(const fs::path& root) {
@@ -70,14 +58,12 @@ fs::path alias_target(const SourceFolder& folder, const fs::path& include, const
 
 SourceScan scan_source(std::string_view text) {
   SourceScan scan;
-  // In the text, not among the tokens: a quote in a character or a raw string would hide what follows it.
+  // In the text, not among the tokens, so that longer names such as __builtin_source_location count.
   scan.asks_for_path = text.find("__FILE__") != text.npos || text.find("source_location") != text.npos;
   std::array<std::string_view, 2> before;
-  while (!text.empty()) {
-    const std::string_view token = text.substr(0, token_length(text));
-    text.remove_prefix(token.size());
-    if (token.starts_with("//") || token.starts_with("/*") || std::isspace(static_cast<unsigned char>(token[0])) != 0)
-      continue;
+  const std::string plain = support::normalize_text(std::string(text));
+  support::CppTokens tokens(plain);
+  for (std::string_view token; !(token = tokens.next_with_directives()).empty();) {
     const bool is_class = before[0] == "struct" || before[0] == "class";
     scan.defines_protocol |= before[1] == "Protocol" && (is_class || before[0] == "using") &&
                              (token == "{" || token == ":" || token == "final" || token == "=");

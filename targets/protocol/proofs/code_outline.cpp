@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "modules/compiled/cpp_tokens.hpp"
+#include "support/cpp_tokens.hpp"
 
 namespace parley::cli {
 namespace {
@@ -23,7 +23,7 @@ constexpr std::string_view kFixedWords =
     "uint16_t uint32_t uint64_t int8_t int16_t int32_t int64_t Ticks SymbolicCount SymbolicId SymbolicSet context ";
 
 bool is_name(std::string_view word) {
-  return is_cpp_identifier(word) && !is_among(word, kStatementWords);
+  return support::is_cpp_identifier(word) && !is_among(word, kStatementWords);
 }
 
 }  // namespace
@@ -216,7 +216,9 @@ std::size_t CodeOutline::arguments_of(std::size_t at) const {
   if (word(at + 1) != "<") return at + 1;
   std::size_t end = at + 2;
   for (int depth = 1; depth > 0; ++end) {
-    if (!is_cpp_identifier(word(end)) && !is_cpp_number(word(end)) && !is_among(word(end), " :: , < > ")) return at + 1;
+    if (!support::is_cpp_identifier(word(end)) && !support::is_cpp_number(word(end)) &&
+        !is_among(word(end), " :: , < > "))
+      return at + 1;
     depth += (word(end) == "<" ? 1 : 0) - (word(end) == ">" ? 1 : 0);
   }
   return word(end) == "(" ? end : at + 1;

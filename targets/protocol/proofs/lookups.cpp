@@ -1,6 +1,6 @@
 #include "targets/protocol/proofs/lookups.hpp"
 
-#include "modules/compiled/cpp_tokens.hpp"
+#include "support/cpp_tokens.hpp"
 #include "targets/protocol/proofs/code_outline.hpp"
 
 namespace parley::cli {
@@ -22,7 +22,7 @@ bool closes_templates(const CodeOutline& code, std::size_t at) {
     if (depth == 0) return true;
     if (word == ")" && code.word(code.partner(at) - 1) == "decltype")
       at = code.partner(at);
-    else if (!is_cpp_identifier(word) && !is_cpp_number(word) && !is_among(word, " :: , < > * & "))
+    else if (!support::is_cpp_identifier(word) && !support::is_cpp_number(word) && !is_among(word, " :: , < > * & "))
       return false;
   }
 }
@@ -31,7 +31,8 @@ bool closes_templates(const CodeOutline& code, std::size_t at) {
 bool is_binary_and(const CodeOutline& code, std::size_t at) {
   const std::string_view left = code.word(at - 1);
   if (is_among(left, " ) ] ")) return true;
-  return is_cpp_number(left) || (is_cpp_identifier(left) && !code.is_type(at - 1) && !is_among(left, " const return "));
+  return support::is_cpp_number(left) ||
+         (support::is_cpp_identifier(left) && !code.is_type(at - 1) && !is_among(left, " const return "));
 }
 
 // As in `view % config.n`, which the symbolic types follow.
@@ -43,7 +44,7 @@ bool names_n(const CodeOutline& code, std::size_t at) {
 bool is_lookup(const CodeOutline& code, std::size_t at) {
   const auto varies = [&](std::size_t first) {
     return !is_among(code.word(first), " [ ] ") &&
-           (!is_cpp_number(code.word(first)) || !is_among(code.word(first + 1), " ] ) ; , & | "));
+           (!support::is_cpp_number(code.word(first)) || !is_among(code.word(first + 1), " ] ) ; , & | "));
   };
   const std::string_view word = code.word(at);
   if (word == "[") return varies(at + 1) && may_be_table(code, at - 1);

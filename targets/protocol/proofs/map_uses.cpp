@@ -5,7 +5,7 @@
 #include <ranges>
 #include <utility>
 
-#include "modules/compiled/cpp_tokens.hpp"
+#include "support/cpp_tokens.hpp"
 
 namespace parley::cli {
 namespace {
@@ -41,7 +41,7 @@ void MapUses::note_declared(std::size_t type) {
   int depth = 0;
   for (std::size_t at = type + 1; !word(at).empty() && !is_among(word(at), " ; ( ) { "); ++at) {
     depth += (word(at) == "<" ? 1 : 0) - (word(at) == ">" ? 1 : 0);
-    if (depth > 0 || !is_cpp_identifier(word(at)) || !is_among(word(at + 1), " = ; , ) { [ : ")) continue;
+    if (depth > 0 || !support::is_cpp_identifier(word(at)) || !is_among(word(at + 1), " = ; , ) { [ : ")) continue;
     if (!is_among(word(at - 1), " > & * && ") && depth < 0) continue;  // a further argument of an outer template
     for (std::optional<std::size_t> name = at; name; name = next_declarator(*name))
       declared[word(*name)] = std::max(declared[word(*name)], levels + after_subscripts(*name, false).first);
@@ -55,14 +55,15 @@ std::optional<std::size_t> MapUses::next_declarator(std::size_t name) const {
   while (!word(at).empty() && !is_among(word(at), " , ; ) } ")) at = std::max(at, code_.partner(at)) + 1;
   if (word(at) != ",") return std::nullopt;
   at += is_among(word(at + 1), " & * ") ? 2U : 1U;
-  return is_cpp_identifier(word(at)) && is_among(word(at + 1), " = ; , { [ ") ? std::optional(at) : std::nullopt;
+  return support::is_cpp_identifier(word(at)) && is_among(word(at + 1), " = ; , { [ ") ? std::optional(at)
+                                                                                       : std::nullopt;
 }
 
 // Notes what is declared with a type that may be any: names, or several in brackets.
 void MapUses::note_open(std::size_t type) {
   std::size_t first = type + 1;
   while (is_among(word(first), " const & && * ")) ++first;
-  if (!is_cpp_identifier(word(first)) && word(first) != "[") return;
+  if (!support::is_cpp_identifier(word(first)) && word(first) != "[") return;
   for (std::optional<std::size_t> name = first; name; name = next_declarator(*name)) {
     const std::size_t last = code_.partner(*name);
     std::size_t levels = is_among(word(last + 1), " = : { ") ? levels_of_value(last + 2) : kEndless;
@@ -70,7 +71,7 @@ void MapUses::note_open(std::size_t type) {
     // A copy is mostly a number, such as the size of a map.
     const bool is_copy = !is_among(word(*name - 1), " & && * ");
     for (std::size_t at = *name; levels > 0 && at <= last; ++at)
-      if (is_cpp_identifier(word(at)) && (!is_copy || levels != kEndless || is_ever_indexed(word(at))))
+      if (support::is_cpp_identifier(word(at)) && (!is_copy || levels != kEndless || is_ever_indexed(word(at))))
         maps_[word(at)] = std::max(maps_[word(at)], levels);
   }
 }

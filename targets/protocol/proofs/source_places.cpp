@@ -6,15 +6,15 @@
 #include <fstream>
 #include <sstream>
 
-#include "modules/compiled/cpp_tokens.hpp"
 #include "modules/tool.hpp"
+#include "support/cpp_tokens.hpp"
 
 namespace parley::cli {
 namespace {
 
 // 0 if the line lacks the word, and most where it looks like the word's declaration.
 int likeness_to_declaration(std::string_view line, std::string_view word) {
-  CppTokens tokens(line.substr(0, line.find("//")));
+  support::CppTokens tokens(line);
   int likeness = 0;
   for (std::string_view before, token; !(token = tokens.next()).empty(); before = token)
     if (token == word) likeness = std::max(likeness, before == "struct" || before == "void" ? 2 : 1);

@@ -4,7 +4,7 @@
 #include <set>
 #include <sstream>
 
-#include "modules/compiled/cpp_tokens.hpp"
+#include "support/cpp_tokens.hpp"
 #include "targets/protocol/proofs/operand_order.hpp"
 
 namespace parley::cli {
@@ -99,7 +99,8 @@ class CodeScan {
   std::string advice_on_definition(std::size_t at) {
     const std::string_view name = word(at);
     if (name == "template" || name == ";" || name == "{") is_in_template_ = name == "template";
-    if (word(at + 1) != "(" || !is_cpp_identifier(name) || is_among(name, " if constexpr for while switch ")) return "";
+    if (word(at + 1) != "(" || !support::is_cpp_identifier(name) || is_among(name, " if constexpr for while switch "))
+      return "";
     const std::size_t end = end_of(at + 1, ")");
     std::size_t after = end + 1;
     while (is_among(word(after), " const noexcept & ")) ++after;
@@ -130,9 +131,9 @@ std::string_view without_blanks(std::string_view text) {
 // "now" of "std::chrono::steady_clock::now()", and "seen" of "f(int)::seen".
 std::string last_name_in(std::string_view symbol) {
   std::string_view last;
-  CppTokens tokens(symbol);
+  support::CppTokens tokens(symbol);
   for (std::string_view token; !(token = tokens.next()).empty(); tokens.skip_group(token))
-    if (is_cpp_identifier(token) && token != "const") last = token;
+    if (support::is_cpp_identifier(token) && token != "const") last = token;
   return std::string(last);
 }
 

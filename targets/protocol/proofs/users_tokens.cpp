@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-#include "modules/compiled/cpp_tokens.hpp"
+#include "support/cpp_tokens.hpp"
 
 namespace parley::cli {
 
@@ -12,7 +12,7 @@ std::vector<PlacedToken> users_tokens(std::string_view text) {
   bool is_system = false;
   bool has_begun = false;
   std::size_t line_begin = 0;
-  CppTokens tokens(text);
+  support::CppTokens tokens(text);
   for (std::string_view token; !(token = tokens.next()).empty() && token != "parley_users_code_ends";) {
     const auto at = static_cast<std::size_t>(token.data() - text.data());
     for (std::size_t end = 0; (end = text.find('\n', line_begin)) < at; line_begin = end + 1) {

@@ -1,4 +1,4 @@
-// The tokens of the preprocessor's output, without its line markers.
+// The tokens of C++, in a source file or in the preprocessor's output. Any text is accepted, and tokens point into it.
 #pragma once
 
 #include <algorithm>
@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <string_view>
 
-namespace parley::cli {
+namespace parley::support {
 
 // GCC writes letters beyond ASCII as \U000000e9.
 inline bool continues_identifier(char c) {
@@ -26,13 +26,17 @@ class CppTokens {
  public:
   explicit CppTokens(std::string_view text) : rest_(text) {}
 
-  // A word, a literal, "::" or one character; empty at the end.
+  // A word, a literal, "::" or one character; empty at the end. Skips comments, directives and line markers.
   std::string_view next() {
-    for (;; take(rest_.find('\n'))) {
-      take(rest_.find_first_not_of(" \t\r\n\f\v"));
-      if (!rest_.starts_with('#')) break;
-    }
-    if (rest_.starts_with('"') || rest_.starts_with('\'')) return take_quoted();
+    std::string_view token;
+    while ((token = next_with_directives()) == "#") take(find_unescaped(0, '\n'));
+    return token;
+  }
+
+  // As next(), but a directive is "#" and the tokens after it.
+  std::string_view next_with_directives() {
+    skip_blanks();
+    if (rest_.starts_with('"') || rest_.starts_with('\'')) return take(find_unescaped(1, rest_[0]) + 1);
     std::size_t end = 0;
     while (end < rest_.size() && (continues_identifier(rest_[end]) || (rest_[end] == '\'' && is_cpp_number(rest_))))
       ++end;
@@ -58,13 +62,26 @@ class CppTokens {
     return taken;
   }
 
-  std::string_view take_quoted() {
-    std::size_t end = 1;
-    while (end < rest_.size() && rest_[end] != rest_[0]) end += rest_[end] == '\\' ? 2U : 1U;
-    return take(end + 1);
+  // The first line end or `closer` from `end` on that no backslash escapes.
+  std::size_t find_unescaped(std::size_t end, char closer) const {
+    while (end < rest_.size() && rest_[end] != '\n' && rest_[end] != closer) end += rest_[end] == '\\' ? 2U : 1U;
+    return end;
+  }
+
+  void skip_blanks() {
+    for (;;) {
+      take(rest_.find_first_not_of(" \t\r\n\f\v"));
+      if (rest_.starts_with("//")) {
+        take(find_unescaped(2, '\n'));
+      } else if (rest_.starts_with("/*")) {
+        take(std::min(rest_.find("*/", 2), rest_.size()) + 2);
+      } else {
+        return;
+      }
+    }
   }
 
   std::string_view rest_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::support
