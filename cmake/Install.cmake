@@ -114,7 +114,7 @@ install(FILES README.md CHANGELOG.md LICENSE DESTINATION share/doc/parley)
 # Debian has CaDiCaL only as a static library, so ours contains it.
 install(FILES ${PARLEY_CADICAL_INCLUDE}/../share/doc/libcadical-dev/copyright DESTINATION share/doc/parley
         RENAME cadical.copyright OPTIONAL)
-install(FILES ${PARLEY_TLA_GRAMMAR}/LICENSE DESTINATION share/doc/parley RENAME tree-sitter-tlaplus.copyright OPTIONAL)
+install(FILES ${PARLEY_TLA_GRAMMAR}/LICENSE DESTINATION share/doc/parley RENAME tree-sitter-tlaplus.copyright)
 install(FILES tools/completion.sh DESTINATION share/bash-completion/completions RENAME parley)
 
 set(man_page ${PROJECT_BINARY_DIR}/package/parley.1)

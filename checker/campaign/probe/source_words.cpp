@@ -3,21 +3,17 @@
 #include <fstream>
 #include <set>
 
+#include "support/cpp_tokens.hpp"
+
 namespace parley::faults {
 namespace {
 
-// Literals with escapes are left out.
+// Raw literals and those with escapes are left out.
 void add_string_literals(std::string_view line, std::set<std::string>& words) {
-  for (std::size_t at = 0; at < line.size() && line.substr(at, 2) != "//"; ++at) {
-    const char quote = line[at];
-    const bool separates_digits = at > 0 && std::isalnum(static_cast<unsigned char>(line[at - 1])) != 0;
-    if (quote != '"' && (quote != '\'' || separates_digits)) continue;
-    const std::size_t begin = ++at;
-    while (at < line.size() && line[at] != quote) at += line[at] == '\\' ? 2U : 1U;
-    if (at >= line.size()) return;
-    const std::string_view text = line.substr(begin, at - begin);
-    if (quote == '"' && text.find('\\') == std::string_view::npos) words.emplace(text);
-  }
+  support::CppTokens tokens(line);
+  for (std::string_view token; !(token = tokens.next_with_directives()).empty();)
+    if (token.size() >= 2 && token.starts_with('"') && token.ends_with('"') && !token.contains('\\'))
+      words.emplace(token.substr(1, token.size() - 2));
 }
 
 }  // namespace
