@@ -96,7 +96,7 @@ parley_test_needs(needed examples/property_test.cpp)
 parley_compile_as(property_test test)
 target_link_libraries(property_test PRIVATE ${needed} parley_library rapidcheck GTest::gtest)
 parley_add_test(examples/property_test COMMAND $<TARGET_FILE:property_test> NEEDS property_test)
-# Programs as the users of earlier releases wrote them, with those releases' include paths and target names.
+# Programs that follow the manuals of earlier releases.
 function(parley_released_program name library)
   add_executable(${name} ${ARGN})
   parley_compile_as(${name} test NO_PRECOMPILED)
@@ -110,10 +110,6 @@ list(TRANSFORM Boost_INCLUDE_DIRS PREPEND -I OUTPUT_VARIABLE boost_folders)
 parley_add_test(compat/cxx20 NEEDS parley
                 COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -pedantic-errors -fsyntax-only -I${PROJECT_SOURCE_DIR}
                         ${boost_folders} ${public_headers} ${PROJECT_SOURCE_DIR}/examples/embedded/main.cpp)
-parley_released_program(api_0_1 parley_campaign compat/api/release_0_1.cpp)
-target_link_libraries(api_0_1 PRIVATE ${libraries_protocols/broadcast/bracha})
-parley_released_program(api_0_2 Parley::parley compat/api/release_0_2.cpp)
-parley_released_program(api_0_3 Parley::parley compat/api/release_0_3.cpp)
 parley_released_program(api_0_6 Parley::parley compat/api/release_0_6.cpp)
 target_link_libraries(api_0_6 PRIVATE ${libraries_protocols/broadcast/bracha})
 parley_released_program(api_0_7 Parley::parley compat/api/release_0_7.cpp)

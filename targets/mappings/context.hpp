@@ -25,8 +25,6 @@ struct SpecContext {
   Experiment prepare(const world::Trace& trace) const;
   // With the result's only trace, whose last step is where the code leaves the specification.
   VerbOutcome departure(VerbResult result, const std::string& requirement, explain::Section section) const;
-  // Prints that. Only programs of earlier releases call it (compat/cli).
-  int finish_departure(VerbResult& result, const std::string& requirement, explain::Section section) const;
 };
 
 VerbOutcome export_run(const SpecContext& context);

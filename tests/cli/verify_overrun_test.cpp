@@ -3,7 +3,8 @@
 #include <future>
 #include <gtest/gtest.h>
 
-#include "compat/cli/verbs.hpp"
+#include "cli/console/console.hpp"
+#include "targets/core/stop_guard.hpp"
 #include "tests/cli/verb_fixture.hpp"
 
 namespace parley::cli::overrun {
@@ -17,7 +18,8 @@ class ForcedStop : public VerbFixture {
     command.json = path("result.json");
     command.quiet = true;
     std::stop_source stop;
-    OverrunGuard guard(command, "tour", "all", stop.get_token());
+    Console console(command);
+    StopGuard guard(command, console, "tour", "all", stop.get_token());
     guard.update([&](VerbResult& partial) { partial.verdicts.push_back({.property = "first", .verdict = found}); });
     stop.request_stop();
     std::promise<void> never;

@@ -1,5 +1,5 @@
-// What release 0.2.0 wrote, and what was written against it, keeps working. Everything in compat/data/0.2.0 comes from
-// that release and must never be regenerated. The keys in stored.tar.xz are throwaway ones.
+// What release 0.2.0 wrote keeps working. Everything in compat/data/0.2.0 comes from that release and must never be
+// regenerated. The keys in stored.tar.xz are throwaway ones.
 #include "tests/compat/stored_release.hpp"
 
 namespace parley::cli {
@@ -70,10 +70,6 @@ TEST_F(SecondRelease, ReplaySaysWhereACorrectedHandlerDeparts) {
 
 TEST_F(SecondRelease, HistoriesAreChecked) {
   expect_output(0, "parley check raft.history.jsonl pbft.history.jsonl hotstuff.history.jsonl", "holds");
-}
-
-TEST_F(SecondRelease, AProtocolCompilesUnchanged) {
-  expect_output(0, "parley simulate protocol_of_user/experiment.json --source protocol_of_user", "holds");
 }
 
 }  // namespace

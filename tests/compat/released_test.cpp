@@ -1,6 +1,6 @@
-// What release 0.1.0 wrote, and what was written against it, keeps working. Everything in compat/data/0.1.0 comes from
-// that release and must never be regenerated. stored.tar.xz holds traces, counterexamples, a history, a search
-// checkpoint, and cluster folders with logs and throwaway keys.
+// What release 0.1.0 wrote keeps working. Everything in compat/data/0.1.0 comes from that release and must never be
+// regenerated. stored.tar.xz holds traces, counterexamples, a history, a search checkpoint, and cluster folders with
+// logs and throwaway keys.
 #include <nlohmann/json.hpp>
 
 #include "deploy/cluster/cluster_folder.hpp"
@@ -95,13 +95,6 @@ TEST_F(Released, AStoreKeepsItsValues) {
       printf 'GET before\nGET after\n' >&3
       head -n 2 <&3)",
                 "VALUE snapshot\nVALUE log\n");
-}
-
-TEST_F(Released, AProtocolCompilesUnchangedWithItsModelMap) {
-  // Two specifications of the model are false on purpose.
-  expect_status(1, "parley tour protocol/examples/echo_broadcast.json --source protocol >table");
-  EXPECT_EQ(expect_status(0, "awk '/ (violated|unknown) / {print $2}' table"), "relay\nnobody_delivers\n");
-  expect_status(0, "grep 'real run of EchoBroadcast  *holds' table");
 }
 
 }  // namespace

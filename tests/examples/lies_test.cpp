@@ -1,7 +1,7 @@
 // Aimed lies find slips in locking rules, and use nothing that a Byzantine process cannot know.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "tests/examples/locking.hpp"
 
 namespace parley::faults {

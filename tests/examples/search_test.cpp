@@ -1,7 +1,7 @@
 // The search finds design flaws from end-to-end properties, within budgets that are counted in steps.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "examples/flaws/bookkeeper/bookkeeper.hpp"
 #include "examples/flaws/chain/chain.hpp"
 #include "examples/flaws/fab/fab.hpp"

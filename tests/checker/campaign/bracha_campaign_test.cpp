@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "faults/plan_reader.hpp"
 #include "faults/plan_writer.hpp"
@@ -177,9 +177,9 @@ TEST(BrachaCampaign, goes_on_without_guidance) {
 TEST(BrachaCampaign, every_run_equals_the_world) {
   CampaignOptions options = options_for(2, 0);
   options.network.duplication = true;
-  expect_equals_world<Protocol, Protocol>(options, bracha::Config{}, 600);
+  expect_equals_world<Protocol>(options, bracha::Config{}, 600);
   options.network.reordering = false;
-  expect_equals_world<Protocol, Protocol>(options, bracha::Config{}, 200);
+  expect_equals_world<Protocol>(options, bracha::Config{}, 200);
 }
 
 TEST(BrachaCampaign, a_given_plan_is_kept) {

@@ -77,12 +77,11 @@ TEST(FaultyClients, AlwaysCraft) {
   options.faulty_clients = 2;
   const SwarmSpace space = swarm_space<Ballot>(options, {});
   Rng rng(1);
-  Mix mix;
   std::size_t drawn = 0;
   for (int run = 0; run < 400; ++run) {
-    draw_mix(rng, space, mix);
-    drawn += mix.plan.byzantine.size();
-    for (const ByzantineFault& fault : mix.plan.byzantine)
+    const FaultPlan plan = draw_faults(rng, space);
+    drawn += plan.byzantine.size();
+    for (const ByzantineFault& fault : plan.byzantine)
       EXPECT_TRUE(fault.strategies.size() == 1 && std::holds_alternative<Craft>(fault.strategies.front()));
   }
   EXPECT_GT(drawn, 0U);

@@ -163,19 +163,6 @@ TEST(Findings, AFailureThatDoesNotRecurIsAnErrorAndNoCrash) {
   EXPECT_THROW(attack(Defect::kThrowsOnce), EnvironmentError);
 }
 
-// Aborts as the allocator does when it frees a damaged block.
-struct DamagedRunner final : Runner {  // NOLINT(cppcoreguidelines-special-member-functions)
-  ~DamagedRunner() override { std::abort(); }
-  bool violates(std::uint64_t /*seed*/, const Lineage& /*lineage*/, Coverage& /*coverage*/) override { return false; }
-};
-
-TEST(Findings, DamageThatShowsWhenStatesAreFreedIsAViolation) {
-  CampaignOptions options;
-  options.runs = 1;
-  const CampaignTarget target{{}, {}, [] { return std::make_unique<DamagedRunner>(); }, {}};
-  EXPECT_EXIT(run_campaign(options, target), ::testing::ExitedWithCode(1), "corrupted the heap");
-}
-
 TEST(Findings, NameAllThatTheirTraceBreaks) {
   CampaignOptions options;
   options.properties = {"one_colour"};

@@ -1,9 +1,8 @@
 // Campaigns on Raft: crashes and restarts, a lossy network, clocks that drift. At
 // most one server crashes for good; what it answered before that counts.
 #include <gtest/gtest.h>
-#include <numeric>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
@@ -56,24 +55,20 @@ TEST(RaftCampaign, a_commit_quorum_too_small_loses_what_was_answered) {
   expect_replays<Protocol>(*result.finding, config);
 }
 
-// A single run may take long: the end is asked for within it, and what was given up is no run.
+// A single run may take long: the end is asked for within it, and what was given up has no verdict.
 TEST(RaftCampaign, a_run_is_given_up_within) {
-  const raft::Config config;
-  const SwarmSpace space = swarm_space<Protocol>(crash_options(1), config);
-  Coverage coverage;
-  coverage.resize(space.kinds.size(), std::size(Protocol::Problem::kProperties));
-  CampaignRun<Protocol> run(space, config, PropertySet{~std::uint32_t{0}});
+  const std::vector<CampaignInstance> instances = instances_of(crash_options(1), erase_config<Protocol>({}));
+  const CampaignInstance& instance = instances.front();
+  campaign::Execution run(instance.config, instance.space, instance.judged);
   int asked = 0;
   Cutoff cutoff([&asked] { return ++asked == 2; });
-  run.give_up_at(&cutoff);
-  for (std::uint64_t index = 0; index < 100 && asked < 2; ++index) run.execute(1, index, coverage);
+  run.observe({.cutoff = &cutoff});
+  for (std::uint64_t number = 0; number < 100 && asked < 2; ++number) play_run(run, number);
   EXPECT_EQ(asked, 2);
-  const std::uint64_t whole = coverage.runs;
-  EXPECT_LT(whole, 100U);
-  EXPECT_TRUE(run.execute(1, 0, coverage).violated().empty());
-  EXPECT_EQ(coverage.runs, whole);
-  EXPECT_EQ(std::reduce(coverage.schedule_runs.begin(), coverage.schedule_runs.end()), whole);
-  EXPECT_EQ(run.steps(), 0U) << "no process starts after the cutoff";
+  EXPECT_TRUE(run.is_cut_off());
+  const std::uint64_t steps = run.coverage().steps;
+  EXPECT_TRUE(play_run(run, 0).outcome.violated().empty());
+  EXPECT_EQ(run.coverage().steps, steps) << "no process starts after the cutoff";
 }
 
 TEST(RaftCampaign, every_run_equals_the_world) {

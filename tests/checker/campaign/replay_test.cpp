@@ -1,7 +1,7 @@
 // Replay says where a trace does not happen as recorded, and survives any trace.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"

@@ -5,7 +5,6 @@
 
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 
 namespace parley::explore {

@@ -1,7 +1,6 @@
 // Random walks, and the search that allows one more fault at a time.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "checker/explore/model_system.hpp"
 #include "checker/explore/plain/paxos.hpp"

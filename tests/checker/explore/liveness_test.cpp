@@ -2,7 +2,6 @@
 #include <gtest/gtest.h>
 #include <sstream>
 
-#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "net/world/replay.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"

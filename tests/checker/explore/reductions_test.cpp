@@ -4,7 +4,6 @@
 #include <atomic>
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "protocols/consensus/raft/raft.hpp"

@@ -1,7 +1,6 @@
 // Several processes that share a search find what one finds: here threads with an exchange among themselves.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "checker/explore/model_system.hpp"
 #include "checker/explore/plain/two_phase_commit.hpp"

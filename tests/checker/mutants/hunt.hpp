@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "tests/checker/mutants/mutation.hpp"
 #include "tests/sample_size.hpp"

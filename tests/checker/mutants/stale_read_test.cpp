@@ -2,9 +2,11 @@
 // read that is stale from one that is merely not in the log. The monitor, with the log for its witness, blames both.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/run.hpp"
+#include "checker/campaign/search/search.hpp"
 #include "checker/history/clients.hpp"
 #include "checker/history/linearizability.hpp"
+#include "net/world/world.hpp"
+#include "protocols/core/erase.hpp"
 #include "tests/checker/mutants/mutation.hpp"
 #include "tests/checker/mutants/raft_mutations.hpp"
 
@@ -12,7 +14,7 @@ namespace parley::mutants::of_stale_read {
 namespace {
 
 using raft::Protocol;
-using M = faults::Mixed<Mutant<Protocol>>;
+using M = faults::Mixed<Erased>;
 
 struct Counts {
   std::uint64_t operations = 0;
@@ -20,51 +22,57 @@ struct Counts {
   std::uint64_t blamed = 0;  // by the monitor, and linearizable
 };
 
-faults::CampaignOptions partitions_and_losses() {
+// No safety property is judged, so that a run goes on after the monitor has blamed it.
+faults::CampaignOptions partitions_and_losses(std::uint64_t runs) {
   faults::CampaignOptions options;
+  options.runs = runs;
   options.network.loss = true;
   options.max_steps = 600;
+  for (const PropertyInfo& property : Protocol::Problem::kProperties)
+    if (property.kind != PropertyKind::kAlways) options.properties.emplace_back(property.name);
   return options;
 }
 
-history::RegisterHistory seen_by_clients(const faults::MixedConfig<Mutant<Protocol>>& config,
-                                         const faults::Recording<M>& recording, PropertySet& broken) {
+history::RegisterHistory seen_by_clients(const ErasedConfig& honest, const faults::campaign::RecordedRun& recorded,
+                                         PropertySet& broken) {
+  const faults::MixedConfig<Erased> config(honest, recorded.setup.plan);
   world::World<M> world(config, M::correct(config));
   history::ClientRecorder recorder;
   std::uint64_t time = 0;
-  for (const world::Event<M>& event : recording.events) {
+  for (const world::Event<M>& event : recorded.log.recording.events) {
     ++time;
     for (const Effect<M>& effect : world.apply(event))
-      if (const auto* emit = std::get_if<Emit<M>>(&effect)) recorder.observe(event.process, emit->output, time);
+      if (const auto* emit = std::get_if<Emit<M>>(&effect))
+        recorder.observe(event.process, typed<Protocol::Output>(emit->output), time);
   }
   broken = world.monitor().broken();
   return recorder.take();
 }
 
+// The search ends once it has seen both kinds of wrong read.
 Counts count(const Mutation<Protocol>* mutation, std::uint64_t runs) {
   raft::Config base;
   base.clients = 2;
   base.operations = 3;
   base.calls = 2;
-  const Mutant<Protocol>::Config config = mutant<Protocol>(base, mutation);
-  const faults::SwarmSpace space = faults::swarm_space<Mutant<Protocol>>(partitions_and_losses(), config);
-  faults::CampaignRun<Mutant<Protocol>> run(space, config, PropertySet{});  // nothing but the history ends a run
-  faults::Coverage coverage;
-  coverage.resize(space.kinds.size(), std::size(Protocol::Problem::kProperties));
+  const faults::CampaignOptions options = partitions_and_losses(runs);
+  const ErasedConfig config = erase_config<Mutant<Protocol>>(mutant<Protocol>(base, mutation));
+  const std::vector<faults::CampaignInstance> instances = faults::instances_of(options, config);
   Counts counts;
-  for (std::uint64_t index = 0; index < runs; ++index) {
-    faults::Recording<M> recording;
-    run.execute(1, index, coverage, &recording);
+  const auto has_seen_both = [&](const faults::campaign::Route& route, faults::Coverage&) {
     PropertySet broken;
-    const faults::MixedConfig<Mutant<Protocol>> mixed(config, run.mix().plan);
-    const history::RegisterHistory seen = seen_by_clients(mixed, recording, broken);
+    const history::RegisterHistory seen =
+        seen_by_clients(config, faults::campaign::record_route(instances.front(), config, route), broken);
     counts.operations += seen.size();
     if (history::check_linearizability(history::Registers{}, seen).verdict != Verdict::kHolds) {
       ++counts.not_linearizable;
     } else {
       counts.blamed += broken.empty() ? 0U : 1U;
     }
-  }
+    return counts.not_linearizable > 0 && counts.blamed > 0;
+  };
+  const auto leave_unexplained = [](const faults::campaign::Route&, faults::Cutoff&) { return faults::Finding{}; };
+  faults::campaign::search(options, {instances, leave_unexplained, has_seen_both});
   return counts;
 }
 
@@ -82,8 +90,6 @@ TEST(StaleReads, HistoriesTellWhichLocalReadsAreStale) {
   const Counts counts = count(local, 6'000);
   EXPECT_GT(counts.not_linearizable, 0U);
   EXPECT_GT(counts.blamed, 0U);
-  std::cout << counts.not_linearizable << " of 6,000 histories are not linearizable, the monitor alone blames "
-            << counts.blamed << std::endl;
 }
 
 }  // namespace

@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 #include <iostream>
 
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "checker/explore/schedules/schedules.hpp"
-#include "compat/campaign/campaign.hpp"
 #include "tests/checker/oracle/naive.hpp"
 #include "tests/checker/oracle/tabled.hpp"
 #include "tests/sample_size.hpp"

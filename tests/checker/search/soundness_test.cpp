@@ -1,8 +1,8 @@
 // On generated protocols, a campaign never reports a violation that exhaustive search rules out.
 #include <gtest/gtest.h>
 
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
-#include "compat/campaign/campaign.hpp"
 #include "protocols/core/problems/consensus.hpp"
 #include "tests/sample_size.hpp"
 

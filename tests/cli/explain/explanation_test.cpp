@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "compat/cli/verbs.hpp"
+#include "cli/console/console.hpp"
 #include "experiment/traces/causality.hpp"
 #include "experiment/traces/typed_values.hpp"
 #include "explain/steps/cycle.hpp"
@@ -178,12 +178,13 @@ TEST_F(Scripted, ReplayEndsAtAHandlerThatFailsNow) {
   const cli::TempFolder folder;
   cli::Command command;
   command.verb = "replay";
+  command.verb = "replay";
   command.files = {folder.path() / "run.trace.jsonl"};
   command.out = folder.path();
   command.json = folder.path() / "result.json";
   world::write_trace(trace_, command.files.front());
   testing::internal::CaptureStdout();
-  const int status = cli::run_replay(command, std::atomic(false));
+  const int status = cli::run_on_console(command, std::atomic(false));
   const std::string output = testing::internal::GetCapturedStdout();
   EXPECT_EQ(status, 1);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "step 4    the handler of p1 threw no term", output);

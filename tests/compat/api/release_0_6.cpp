@@ -1,5 +1,4 @@
-// The testing API as release 0.6.0 documented it, where it goes beyond release_0_3.cpp. Never adapt this file to a
-// change of Parley.
+// The testing API as release 0.6.0 documented it. Never adapt this file to a change of Parley.
 #include <gtest/gtest.h>
 
 #include "parley/testing.hpp"

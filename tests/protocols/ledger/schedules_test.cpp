@@ -2,7 +2,7 @@
 // what is exhausted here says how many blocks it takes to break a confirmation, not how likely that is.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/ledger/nakamoto/nakamoto.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/link/alternating_bit/alternating_bit.hpp"
 #include "protocols/link/stable_data_link/stable_data_link.hpp"

@@ -2,7 +2,7 @@
 // is.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "protocols/broadcast/amortized/amortized.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 

@@ -1,7 +1,7 @@
 // Bracha's broadcast with hashes: single steps, every schedule of small instances, campaigns and seeded runs.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/broadcast/hashed_bracha/hashed_bracha.hpp"
 #include "protocols/core/codec.hpp"

@@ -1,7 +1,7 @@
 // Paxos in every schedule of small instances, with pinned counts, and in campaigns of crashes and losses.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/consensus/paxos/paxos.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"

@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/protocols/consensus/raft/forgetful.hpp"
 

@@ -3,7 +3,7 @@
 #include <rapidcheck.h>
 #include <string_view>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "protocols/link/reflecting_link/reflecting_link.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 #include "tests/simulated.hpp"

@@ -1,7 +1,7 @@
 // Rumour spreading in every schedule of a small instance, in campaigns with liars, and against its model.
 #include <gtest/gtest.h>
 
-#include "compat/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/conform/conform.hpp"
 #include "checker/explore/explore.hpp"
 #include "models/maps/gossip.hpp"
