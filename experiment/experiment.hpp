@@ -43,7 +43,7 @@ struct AttackSection {
   bool loss = false;                    // whether messages may be lost for good, not only held back
   bool duplication = false;
   std::uint32_t max_steps = 0;  // of the faulty phase of one run; 0: by the number of processes
-  // Conditions of a part of the runs (checker/campaign/schedules/scenes.hpp).
+  // Conditions of a part of the runs.
   bool scenes = true;
   bool narrow_links = true;
   bool clock_drift = false;        // protocols with synchronous rounds do not stand it

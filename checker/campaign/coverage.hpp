@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "checker/campaign/schedules/schedule.hpp"
+#include "checker/campaign/model/schedule_kind.hpp"
 #include "faults/plan.hpp"
 #include "protocols/core/property.hpp"
 #include "protocols/core/walk.hpp"

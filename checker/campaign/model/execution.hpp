@@ -14,7 +14,6 @@
 #include "checker/campaign/model/inner_schedule.hpp"
 #include "checker/campaign/model/recording.hpp"
 #include "checker/campaign/model/snapshot.hpp"
-#include "checker/campaign/schedules/ambush.hpp"
 #include "checker/campaign/search/cutoff.hpp"
 #include "checker/campaign/search/hosted_calls.hpp"
 #include "checker/campaign/shrink/case.hpp"
@@ -28,6 +27,14 @@ struct RunLog {
   std::vector<LostItem> losses;
   std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>, std::uint32_t> sent;  // by link and content
   Pauses pauses = {};
+};
+
+// What a step has sent and output: a bit for each kind, modulo 32.
+struct Milestones {
+  std::uint32_t sent = 0;
+  std::uint32_t output = 0;
+
+  static constexpr std::uint32_t bit_of(std::size_t kind) { return std::uint32_t{1} << (kind % 32); }
 };
 
 // What a faulty process draws in its steps.

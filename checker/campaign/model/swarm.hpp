@@ -10,9 +10,9 @@
 
 #include "checker/campaign/coverage.hpp"
 #include "checker/campaign/options.hpp"
-#include "checker/campaign/schedules/schedule.hpp"
 #include "faults/attack.hpp"
 #include "faults/plan.hpp"
+#include "protocols/core/random.hpp"
 
 namespace parley::faults {
 
@@ -45,16 +45,7 @@ struct SwarmSpace {
   std::uint32_t max_steps() const { return options.max_steps != 0 ? options.max_steps : 200 + 20 * n * n; }
   // Whether the first phase is too short for a message to be late: so are experiments with synchronous rounds made.
   bool is_synchronous() const { return options.max_steps != 0 && options.max_steps <= 5; }
-  // Whether a guided run draws new faults where it leaves its parent.
-  bool takes_turns() const {
-    return options.adaptive && options.guided && options.network.withholding && !options.plan && !is_synchronous();
-  }
   std::uint32_t healthy_steps() const { return options.healthy_steps != 0 ? options.healthy_steps : 5 * max_steps(); }
-};
-
-struct Mix {
-  FaultPlan plan;
-  Schedule schedule;
 };
 
 // Names of the strategies, in the order of StrategySpec's alternatives.
@@ -75,10 +66,6 @@ FaultPlan draw_faults(Rng& rng, const SwarmSpace& space);
 // The servers that the budget allows to be faulty beside these.
 std::vector<ProcessId> corruptible(const SwarmSpace& space, const std::vector<ByzantineFault>& faulty);
 
-void draw_mix(Rng& rng, const SwarmSpace& space, Mix& mix);
-
-// One more run with that mix.
-void count_mix(const Mix& mix, bool guided, Coverage& coverage);
 void count_strategies(const FaultPlan& plan, Coverage& coverage);
 
 SwarmSpace swarm_space(CampaignOptions options, const ProtocolFacts& facts, std::uint32_t n, std::uint32_t processes);

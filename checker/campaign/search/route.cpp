@@ -7,8 +7,7 @@
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/drill.hpp"
 #include "checker/campaign/moves/moves.hpp"
-#include "checker/campaign/moves/scheduled.hpp"
-#include "checker/campaign/schedules/twins_scenarios.hpp"
+#include "checker/campaign/moves/twins_scenarios.hpp"
 #include "checker/campaign/search/brief_runs.hpp"
 
 namespace parley::faults::campaign {
@@ -54,10 +53,8 @@ void begin_leg(Execution& run, std::uint64_t seed, bool is_first, bool watches_p
 }
 
 void play_scenario(Execution& run, std::uint64_t number) {
-  Mix mix;
-  TwinsScenarios(run.space()).choose(number, mix);
   run.rng = Rng::stream(run.space().options.seed, number);
-  follow_schedule(run, mix, [] {});
+  follow_scenario(run, TwinsScenarios(run.space()).choose(number));
 }
 
 // A violation may come after any number of quiet timeouts, so ever fewer runs go on ever longer.

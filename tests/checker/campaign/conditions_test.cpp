@@ -3,8 +3,8 @@
 #include <set>
 #include <string>
 
+#include "checker/campaign/moves/twins_scenarios.hpp"
 #include "checker/campaign/run_campaign.hpp"
-#include "checker/campaign/schedules/twins_scenarios.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
@@ -55,10 +55,9 @@ TEST(TwinsScenarios, AreAllDifferentAndAsManyAsSaid) {
   ASSERT_EQ(scenarios.count(), 3U * 4U * 4U) << "a twin of three; two others on either side, twice";
   std::set<std::string> seen;
   for (std::uint64_t run = 0; run < scenarios.count(); ++run) {
-    Mix mix;
-    scenarios.choose(run, mix);
-    std::string name = to_text(*mix.schedule.twin);
-    for (const ProcessSet& side : mix.schedule.sides) name += to_text(side);
+    const TwinsScenario scenario = scenarios.choose(run);
+    std::string name = to_text(scenario.twin);
+    for (const ProcessSet& side : scenario.sides) name += to_text(side);
     EXPECT_TRUE(seen.insert(name).second) << name;
   }
 }
@@ -67,20 +66,14 @@ TEST(TwinsScenarios, ASampleHasEveryTwin) {
   const CampaignOptions options = all_twins(8);  // every sixth of 48 would have one of three
   const SwarmSpace space = swarm_space<Protocol>(options, raft::Config{});
   ProcessSet twins;
-  for (std::uint64_t run = 0; run < 8; ++run) {
-    Mix mix;
-    TwinsScenarios(space).choose(run, mix);
-    twins.insert(*mix.schedule.twin);
-  }
+  for (std::uint64_t run = 0; run < 8; ++run) twins.insert(TwinsScenarios(space).choose(run).twin);
   EXPECT_EQ(twins.size(), 3U);
 }
 
 TEST(TwinsScenarios, TellTheTwinWhomEachCopyHears) {
-  Schedule schedule;
-  schedule.twin = ProcessId{1};
-  schedule.sides = {{ProcessId{2}}};
-  EXPECT_EQ(deal_of(schedule, 0, 3), (std::vector<std::uint64_t>{0, 1}));
-  EXPECT_EQ(deal_of(schedule, 1, 3), (std::vector<std::uint64_t>{0, 0}));
+  const TwinsScenario scenario{ProcessId{1}, {ProcessSet{ProcessId{2}}}};
+  EXPECT_EQ(deal_of(scenario, 0, 3), (std::vector<std::uint64_t>{0, 1}));
+  EXPECT_EQ(deal_of(scenario, 1, 3), (std::vector<std::uint64_t>{0, 0}));
 }
 
 // Raft does not stand liars: a twin votes twice.

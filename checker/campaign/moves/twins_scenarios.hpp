@@ -10,9 +10,15 @@
 #include <cstdint>
 #include <vector>
 
+#include "checker/campaign/model/execution.hpp"
 #include "checker/campaign/model/swarm.hpp"
 
 namespace parley::faults {
+
+struct TwinsScenario {
+  ProcessId twin;
+  std::vector<ProcessSet> sides = {};  // by scene: those whom the twin's second copy hears and speaks to
+};
 
 class TwinsScenarios {
  public:
@@ -23,16 +29,17 @@ class TwinsScenarios {
   std::uint64_t count() const;
 
   // The scenario of run number `run`. A campaign of fewer runs than scenarios takes them at even distances.
-  void choose(std::uint64_t run, Mix& mix) const;
+  TwinsScenario choose(std::uint64_t run) const;
 
  private:
   const SwarmSpace& space_;
 };
 
-// Drawn, or that scenario where the campaign goes through all of them.
-void choose_mix(Rng& rng, const SwarmSpace& space, std::uint64_t run, Mix& mix);
-
 // What a twin draws in a step of that scene; after the last of them all others have to do with its first copy.
-std::vector<std::uint64_t> deal_of(const Schedule& schedule, std::size_t scene, std::uint32_t n);
+std::vector<std::uint64_t> deal_of(const TwinsScenario& scenario, std::size_t scene, std::uint32_t n);
+
+// Resets `run` and makes its faulty phase. What a scene withholds is lost at the end where the fault model allows it,
+// and stays in flight otherwise.
+void follow_scenario(campaign::Execution& run, const TwinsScenario& scenario);
 
 }  // namespace parley::faults
