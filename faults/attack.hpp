@@ -95,12 +95,6 @@ bool set_parameter(A& attack, const std::string& name, std::uint64_t value) {
 template <class P>
 using AttackOf = typename detail::AttackOf<P>::Type;
 
-// The names of the parameters of attack A.
-template <class A>
-std::vector<std::string> parameter_names() {
-  return {reflect::kFieldNames<A>.begin(), reflect::kFieldNames<A>.end()};
-}
-
 template <class P>
 std::vector<std::string_view> attack_names() {
   if constexpr (HasAttacks<P>) {

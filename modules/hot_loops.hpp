@@ -12,18 +12,12 @@
 #include "net/sim/simulation.hpp"
 #include "support/contain.hpp"
 
-namespace parley::faults {
-class Runner;
-}
-
 namespace parley::cli {
 
 using Simulator = std::function<sim::RunResult(const sim::Options&)>;
 
 struct HotLoops {
   Simulator (*make_simulator)(const ErasedConfig&, const faults::FaultPlan&) = nullptr;
-  // Ignored; released modules may set it.
-  std::unique_ptr<faults::Runner> (*make_runner)(const faults::SwarmSpace&, const ErasedConfig&, PropertySet) = nullptr;
 };
 
 // Threads share a configuration, so a run that counts what its strategies do borrows a copy. To make a new one for each

@@ -222,16 +222,6 @@ const ProtocolModule& find_module(const Experiment& experiment) {
                         experiment.protocol, fmt::join(known, ", ")));
 }
 
-const std::vector<StudyEntry>& study_registry() {
-  static const std::vector<StudyEntry> entries = [] {
-    std::vector<StudyEntry> all;
-    for (const std::string& name : installation().studies)
-      if (has_study(name)) all.push_back(load_study(name));
-    return all;
-  }();
-  return entries;
-}
-
 const StudyEntry& find_study(const Experiment& experiment) {
   const std::vector<std::string>& known = installation().studies;
   if (lists(known, experiment.protocol)) return load_study(experiment.protocol);

@@ -40,9 +40,6 @@ struct StudyEntry {
   Answer attack = nullptr;
 };
 
-// Sorted by name.
-const std::vector<StudyEntry>& study_registry();
-
 // Throws InputError at /study, naming the known ones.
 const StudyEntry& find_study(const Experiment& experiment);
 

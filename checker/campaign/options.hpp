@@ -129,7 +129,6 @@ struct CampaignOptions {
   std::uint64_t max_bytes = 0;  // of the whole program; a campaign that needs more is cut short. 0: no limit
   std::shared_ptr<const campaign::Odds> odds = {};  // null: the default ones
   bool runs_programs = false;  // the nodes are other programs: their steps all look alike, and ties have one order
-  std::vector<std::uint64_t> parameters = {};  // ignored; release 0.5 guessed deadlines from them
 
   SearchWatcher watcher = {};
   std::function<double()> clock = {};  // given: it measures `planned_seconds`. Thread-safe

@@ -57,22 +57,6 @@ inline CollapseOptions collapse_options(const ExploreOptions& options) {
 Exploration<Erased> explore_erased(const ErasedConfig& config, const ExploreOptions& options);
 std::unique_ptr<Walk> walk_erased(const ErasedConfig& config, const ExploreOptions& options);
 
-template <Process P>
-Exploration<P> explore_with_events(const typename P::Config& config, const ExploreOptions& options) {
-  Exploration<Erased> erased = explore_erased(erase_config<P>(config), options);
-  Exploration<P> found{std::move(erased.result), {}};
-  for (std::size_t index = 0; index < erased.events.size(); ++index) {
-    if (!erased.events[index]) continue;
-    std::vector<world::Event<P>>& events = found.events[index].emplace();
-    for (const world::Event<Erased>& event : *erased.events[index]) {
-      events.push_back({event.kind, event.process, event.key, {}, {}, event.choices, event.cut});
-      if (event.message) events.back().message = typed<typename P::Message>(*event.message);
-      if (event.timer) events.back().timer = typed<TimerType<P>>(*event.timer);
-    }
-  }
-  return found;
-}
-
 // Throws NotApplicable when the adversary's alphabet is too large to enumerate.
 template <Process P>
 ExploreResult explore(const typename P::Config& config, const ExploreOptions& options) {

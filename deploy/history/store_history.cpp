@@ -1,7 +1,5 @@
 #include "deploy/history/store_history.hpp"
 
-#include <algorithm>
-#include <chrono>
 #include <fstream>
 #include <set>
 
@@ -29,17 +27,6 @@ history::KvOperation to_operation(store::Exchange exchange) {
   return operation;
 }
 
-store::Exchange to_exchange(const history::KvOperation& operation) {
-  store::Exchange exchange{operation.client, {}, std::nullopt, operation.invoked, 0};
-  exchange.request.text = {operation.key, operation.value, operation.expected};
-  if (operation.function == history::Function::kWrite) exchange.request.call = store::Call::kPut;
-  if (operation.function == history::Function::kCas) exchange.request.call = store::Call::kCompareAndSet;
-  if (operation.outcome == history::Outcome::kPending) return exchange;
-  exchange.answer = {operation.outcome == history::Outcome::kOk, 0, operation.observed.value_or(operation.value)};
-  exchange.answered = operation.returned;
-  return exchange;
-}
-
 [[noreturn]] void fail_to_write(const std::filesystem::path& path) {
   throw EnvironmentError("cannot write " + path.string() + ": check that its folder exists and has room");
 }
@@ -55,18 +42,6 @@ void write_history(const StoreHistory& history, const std::filesystem::path& pat
   for (const store::Exchange& exchange : history) out << history::to_json_line(to_operation(exchange));
   out.flush();
   if (!out) fail_to_write(path);
-}
-
-StoreHistory read_history(const std::filesystem::path& path) {
-  StoreHistory exchanges;
-  for (const history::KvOperation& operation : history::read_history_file(path).operations) {
-    if (operation.function == history::Function::kAppend ||
-        (operation.outcome == history::Outcome::kMismatch && !operation.observed))
-      throw InputError(path.string(), "line " + std::to_string(operation.line),
-                       "expected a get, put or cas that reports the key's value");
-    if (operation.outcome != history::Outcome::kFailed) exchanges.push_back(to_exchange(operation));
-  }
-  return exchanges;
 }
 
 history::KvHistory to_kv_history(StoreHistory exchanges) {
@@ -102,21 +77,6 @@ StoreHistory with_empty_start(const StoreHistory& history) {
       whole.push_back({0, {store::Call::kPut, {key, {}, {}}}, store::Answer{true, 0, {}}, 0, 0});
   whole.insert(whole.end(), history.begin(), history.end());
   return whole;
-}
-
-PropertyVerdict judge_history(const StoreHistory& history, StoreHistory& part, const std::function<bool()>& must_end) {
-  const auto begin = std::chrono::steady_clock::now();
-  const history::KvHistory operations = to_kv_history(history);
-  const history::CheckOptions options{std::nullopt, {.must_stop = must_end}};
-  const history::KvVerdict found = history::check_keys(history::split_by_key(operations), options);
-  PropertyVerdict verdict = linearizability_verdict(found, options);
-  if (found.verdict == Verdict::kViolated) {
-    const history::KvHistory prefix = history::shortest_violating_prefix(found.operations, options);
-    part.resize(prefix.size());
-    std::transform(prefix.begin(), prefix.end(), part.begin(), to_exchange);
-  }
-  verdict.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-  return verdict;
 }
 
 }  // namespace parley::cli

@@ -1,4 +1,4 @@
-// Histories of a store's users: written and read as JSON lines, judged by the linearizability checker.
+// Histories of a store's users: written as JSON lines, judged by the linearizability checker.
 //
 //   {"client": 3, "call": "cas", "key": "k1", "value": "new", "expected": "old", "asked": 1200, "answered": 5300,
 //    "done": false, "holds": "other"}
@@ -7,7 +7,6 @@
 #pragma once
 
 #include <filesystem>
-#include <functional>
 #include <vector>
 
 #include "checker/history/kv_check.hpp"
@@ -22,9 +21,6 @@ using StoreHistory = std::vector<store::Exchange>;
 void require_writable(const std::filesystem::path& path);
 void write_history(const StoreHistory& history, const std::filesystem::path& path);
 
-// Throws InputError with the line.
-StoreHistory read_history(const std::filesystem::path& path);
-
 history::KvHistory to_kv_history(StoreHistory exchanges);
 
 // The verdict with a note for the user.
@@ -32,10 +28,5 @@ PropertyVerdict linearizability_verdict(const history::KvVerdict& found, const h
 
 // The same history of a store that was new: each key is emptied before anything else happens.
 StoreHistory with_empty_start(const StoreHistory& history);
-
-// Whether some order of the requests that respects real time explains all answers, whatever the keys held before. Where
-// none does, `part` is set to the shortest beginning of the requests of one key for which that shows; requests that
-// were answered later have no answer in it. kUnknown as soon as `must_end` says so.
-PropertyVerdict judge_history(const StoreHistory& history, StoreHistory& part, const std::function<bool()>& must_end);
 
 }  // namespace parley::cli

@@ -1,7 +1,6 @@
 #include "deploy/node/cluster_rules.hpp"
 
 #include <algorithm>
-#include <map>
 #include <numeric>
 #include <optional>
 
@@ -37,18 +36,6 @@ std::optional<ErasedConfig> declared_config(const Cluster& cluster) {
       .configure({experiment.n, fault_bound_of(cluster), experiment.network.topology, read});
 }
 
-std::map<std::string_view, std::string> safe_values_by_protocol() {
-  std::map<std::string_view, std::string> all;
-  for (const cli::ProtocolSummary& protocol : cli::protocol_summaries()) {
-    if (cli::protocol_named(protocol.name) == nullptr) continue;
-    nlohmann::json values;
-    for (const UnsafeParameter& parameter : cli::loaded_module(protocol.name).table->unsafe)
-      if (parameter.is_unsafe == nullptr) values[std::string(parameter.name)] = cli::safe_value_of(parameter);
-    if (!values.empty()) all[protocol.name] = values.dump();
-  }
-  return all;
-}
-
 }  // namespace
 
 std::size_t quorum_of(const Cluster& cluster) {
@@ -62,17 +49,6 @@ StakeQuorum stake_quorum_of(const Cluster& cluster) {
   if (!config || config->table().quorum != nullptr) return {};
   const ServerWeights weights = server_weights(*config);
   return {{weights.begin(), weights.end()}, 2 * std::reduce(weights.begin(), weights.end()) / 3 + 1};
-}
-
-std::span<const SafeValues> safe_values() {
-  static const auto texts = safe_values_by_protocol();
-  static const std::vector<SafeValues> rows = [] {
-    std::vector<SafeValues> views;
-    views.reserve(texts.size());
-    for (const auto& [protocol, text] : texts) views.push_back({protocol, text});
-    return views;
-  }();
-  return rows;
 }
 
 std::vector<std::string> unsafe_overrides(const Cluster& cluster) {

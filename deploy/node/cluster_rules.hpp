@@ -2,9 +2,7 @@
 #pragma once
 
 #include <cstddef>
-#include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "net/tcp/stake_quorum.hpp"
@@ -17,13 +15,6 @@ struct Cluster;
 std::size_t quorum_of(const Cluster& cluster);
 // More than two thirds of the stake. Empty without stake, and for a protocol that declares a number of servers.
 StakeQuorum stake_quorum_of(const Cluster& cluster);
-
-// What each protocol declares with unsafe_unless(), as a JSON object of the safe values. Loads every protocol's module.
-struct SafeValues {
-  std::string_view protocol;
-  std::string_view json;
-};
-std::span<const SafeValues> safe_values();
 
 // Each setting that voids the protocol's guarantees, as "name=value".
 std::vector<std::string> unsafe_overrides(const Cluster& cluster);

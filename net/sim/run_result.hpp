@@ -82,13 +82,6 @@ struct RunResult {
   ProcessSet departed = {};              // those that churn has taken
 };
 
-// Whether a run may never fall quiet. A wrapper may use timers of its own around a protocol that has none, and falls
-// quiet with it.
-template <class P>
-constexpr bool may_go_on_for_ever() {
-  return kFactsOf<P>.has_timers;
-}
-
 // Whether a run with that monitor has shown all that it can show: nothing is missing, and every `sometimes` was seen.
 // Never with `always` properties alone, or the run would end before it began.
 template <class Monitor>

@@ -34,7 +34,6 @@
 
 #include "faults/strategy.hpp"
 #include "gpu/batcher.hpp"
-#include "net/tcp/message_counts.hpp"
 #include "net/tcp/node_core.hpp"
 #include "net/tcp/node_timers.hpp"
 #include "net/tcp/random_seed.hpp"
@@ -234,3 +233,4 @@ class Node : private NodeHandler {
 }  // namespace parley::tcp
 
 #include "net/tcp/node_impl.hpp"
+#include "protocols/core/names.hpp"

@@ -3,15 +3,20 @@
 
 #include <chrono>
 #include <cstdint>
+#include <string_view>
 #include <vector>
 
-#include "net/tcp/message_counts.hpp"
 #include "net/tcp/shape.hpp"
 #include "net/tcp/transport_types.hpp"
 #include "net/wire/envelope.hpp"
 #include "protocols/core/process.hpp"
 
 namespace parley::tcp {
+
+struct NamedCount {
+  std::string_view name;
+  std::uint64_t count = 0;
+};
 
 // Of the log (group_commit.hpp).
 struct GroupCommitMetrics {

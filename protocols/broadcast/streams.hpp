@@ -81,14 +81,6 @@ std::optional<ConfigProblem> check_payloads(const Config& config) {
   return std::nullopt;
 }
 
-// And one for coded payloads. A fragment is known by a byte, hence 256 processes.
-template <class Config>
-std::optional<ConfigProblem> check_coded(const Config& config) {
-  if (config.n == 0 || config.n > 256) return ConfigProblem{"n", "must be from 1 to 256, the erasure code's limit"};
-  if (config.t >= config.n) return ConfigProblem{"t", "must be below n = " + std::to_string(config.n)};
-  return check_payloads(config);
-}
-
 // How many payloads of all senders may be under way in one process when nobody lies.
 template <class Config>
 std::uint64_t most_open(const Config& config) {

@@ -3,7 +3,7 @@
 //     writes passes by it (but for the codec's reader and the renaming of all processes alike): an adversary can replay
 //     what it has seen, and no more;
 //   - on the wire it carries 64 bytes of Ed25519 over the domain, the signer and the canonical codec of the statement;
-//     the runtime verifies every Signed<T> of a message (verify_all below) before a handler sees the message.
+//     the runtime verifies every Signed<T> of a message (for_each_signed below) before a handler sees the message.
 #pragma once
 
 #include <cstdint>
@@ -73,24 +73,6 @@ struct SignatureAccess {
   }
 };
 
-namespace signed_detail {
-
-template <class Check>
-struct SignatureVisitor : VisitorDefaults<SignatureVisitor<Check>> {
-  Check check;
-  bool valid = true;
-
-  explicit SignatureVisitor(Check c) : check(std::move(c)) {}
-
-  template <class T>
-  void signed_value(T& value) {
-    valid = valid && check(value);
-    walk(*this, value.statement());  // statements may carry signed statements of others
-  }
-};
-
-}  // namespace signed_detail
-
 namespace reflect {
 
 struct SignedView {
@@ -112,14 +94,6 @@ template <class T>
 T symbolic(T value) {
   reflect::strip_signatures(reflect::ref(value));
   return value;
-}
-
-// Whether `check(signed)` accepts every signed value inside `value`.
-template <class T, class Check>
-bool verify_all(const T& value, Check check) {
-  signed_detail::SignatureVisitor<Check> visitor(std::move(check));
-  walk(visitor, value);
-  return visitor.valid;
 }
 
 }  // namespace parley

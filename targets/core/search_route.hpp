@@ -1,8 +1,14 @@
 // The route of protocols, and of nodes in virtual time: each job is a search of checker/campaign.
 #pragma once
 
-#include "targets/core/keep_going.hpp"
+#include "verbs/core/protocol_entry.hpp"
 #include "verbs/driver/route.hpp"
+
+namespace parley::cli {
+
+using OneAttack = std::function<VerbResult(const Experiment&, const VerbOptions&)>;
+
+}  // namespace parley::cli
 
 namespace parley::driver {
 

@@ -6,6 +6,10 @@
 
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/node/cluster_rules.hpp"
+#include "deploy/runtime/start_up.hpp"
+#include "modules/catalog.hpp"
+#include "modules/loaded.hpp"
+#include "modules/module.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/file.hpp"
 #include "tests/cli/verb_fixture.hpp"
@@ -140,12 +144,14 @@ TEST_F(Maintenance, AGatewayChecksTokenHostAndOrigin) {
 
 // Some protocols need another n, but parameters are read before that is checked.
 TEST_F(Maintenance, EveryListedOverrideIsAParameterOfItsProtocol) {
-  for (const tcp::SafeValues& row : tcp::safe_values()) {
-    const nlohmann::json experiment{{"protocol", row.protocol},
-                                    {"n", 4},
-                                    {"t", 0},
-                                    {"parameters", nlohmann::json::parse(row.json)},
-                                    {"max_ticks", 1}};
+  for (const ProtocolSummary& protocol : protocol_summaries()) {
+    if (protocol_named(protocol.name) == nullptr) continue;
+    nlohmann::json values;
+    for (const UnsafeParameter& parameter : loaded_module(protocol.name).table->unsafe)
+      if (parameter.is_unsafe == nullptr) values[std::string(parameter.name)] = safe_value_of(parameter);
+    if (values.empty()) continue;
+    const nlohmann::json experiment{
+        {"protocol", protocol.name}, {"n", 4}, {"t", 0}, {"parameters", values}, {"max_ticks", 1}};
     const std::string error = run({"simulate", folder_.write("one.json", experiment.dump()), "--runs", "1"}).err;
     EXPECT_FALSE(has(error, ": /protocol")) << error;
     for (const auto& parameter : experiment["parameters"].items()) EXPECT_FALSE(has(error, parameter.key())) << error;

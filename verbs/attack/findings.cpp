@@ -24,11 +24,6 @@ void add_scenario(const KeptTrace& kept, VerbResult& result, const ErasedConfig*
   result.lines.push_back("no scenario was written for " + kept.name + ": " + why);
 }
 
-void tag_findings(const std::string& tag, VerbResult& result) {
-  for (KeptTrace& kept : result.traces) kept.name.insert(kept.name.find('-') + 1, tag + "-");
-  for (KeptFile& kept : result.files) kept.name.insert(kept.name.find('-') + 1, tag + "-");
-}
-
 VerbResult with_scenarios(VerbResult result) {
   if (result.verb != "explore" && result.verb != "simulate") return result;
   for (const KeptTrace& kept : result.traces)

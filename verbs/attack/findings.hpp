@@ -14,9 +14,6 @@ std::string scenario_name(const std::string& trace_name);
 void add_scenario(const KeptTrace& kept, VerbResult& result, const ErasedConfig* config = nullptr,
                   const faults::Circumstances* circumstances = nullptr);
 
-// Turns the names attack-x of traces and files into attack-TAG-x.
-void tag_findings(const std::string& tag, VerbResult& result);
-
 // For the counterexamples of `explore` and `simulate`.
 VerbResult with_scenarios(VerbResult result);
 

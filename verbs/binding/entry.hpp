@@ -1,4 +1,4 @@
-// Builds a registry entry from a protocol type. Declares the engines; their own headers define them.
+// Declares the engines of a registry entry; their own headers define them.
 #pragma once
 
 #include <memory>
@@ -45,12 +45,6 @@ template <class Output>
 std::vector<std::string_view> names_of(std::type_identity<Output>) {
   if constexpr (std::is_class_v<Output>) return {names::type_name<Output>()};
   return {};
-}
-
-// Also makes the protocol known to find_protocol.
-template <Process P>
-ProtocolEntry make_entry(std::string_view family) {
-  return register_module(describe_module<P>(family));
 }
 
 }  // namespace parley::cli

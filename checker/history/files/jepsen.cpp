@@ -284,12 +284,4 @@ std::size_t scan_log_events(std::string_view text, std::string_view file, EventS
   return other_lines;
 }
 
-HistoryFile parse_jepsen_edn(std::string_view text, std::string_view file) {
-  return pair_events(scan_edn_events, text, file);
-}
-
-HistoryFile parse_jepsen_log(std::string_view text, std::string_view file) {
-  return pair_events(scan_log_events, text, file);
-}
-
 }  // namespace parley::history

@@ -117,10 +117,6 @@ bool is_jepsen_json(std::string_view text) {
   return !first.starts_with('{') || ((mentions("\"process\"") || mentions("\"f\"")) && !mentions("\"asked\""));
 }
 
-HistoryFile parse_jepsen_json(std::string_view text, std::string_view file) {
-  return pair_events(scan_json_events, text, file);
-}
-
 std::size_t scan_json_events(std::string_view text, std::string_view file, EventSink take) {
   std::size_t line = 1;
   // Drops so many bytes and the white space after them.

@@ -13,11 +13,6 @@ struct Placed {
 
 }  // namespace
 
-bool is_immediate_observation(const Protocol& protocol) {
-  return std::all_of(protocol.transitions.begin(), protocol.transitions.end(),
-                     [](const Transition& t) { return t.responder == t.next_responder; });
-}
-
 std::vector<Outcome> outcomes_of(const Protocol& protocol, State initiator, State responder, Relation relation) {
   std::vector<Outcome> outcomes;
   for (const Transition& t : protocol.transitions) {

@@ -70,9 +70,6 @@ struct Protocol {
   std::size_t states() const { return output.size(); }
 };
 
-// Whether every transition changes the initiator only: IO-PP[N], immediate observation.
-bool is_immediate_observation(const Protocol& protocol);
-
 // What can come of one meeting, each outcome once; empty: nothing changes. O(transitions).
 std::vector<Outcome> outcomes_of(const Protocol& protocol, State initiator, State responder, Relation relation);
 

@@ -261,23 +261,6 @@ void RealTimeRoute::conclude(cli::VerbResult& result) const {
   report_idle_faults(instance_, struck, result);
 }
 
-std::optional<cli::VerbResult> attack_in_real_time(const cli::Experiment& experiment, const cli::VerbOptions& verb,
-                                                   const Program& program, std::uint32_t reruns, RunRecord& last) {
-  RealTimeRoute runs(experiment, program, reruns, *verb.stop);
-  cli::VerbResult result;
-  try {
-    result = run_in_memory(runs.beginning_with(verb.seed), {.budget = {verb.runs.value_or(1)}, .stop = verb.stop});
-  } catch (const WantsExtension&) {
-    return std::nullopt;
-  }
-  runs.conclude(result);
-  last = std::move(runs.last);
-  result.verb = "attack";
-  result.file = experiment.file.string();
-  result.seed = verb.seed;
-  return result;
-}
-
 cli::VerbResult rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, const Program& program,
                             std::uint32_t reruns, const std::atomic<bool>& stop) {
   const auto begin = std::chrono::steady_clock::now();

@@ -98,6 +98,22 @@ PropertySet replay(const bracha::Config& config, const ProcessSet& byzantine,
   return world.monitor().broken() | world.monitor().unfulfilled();
 }
 
+template <Process P>
+Exploration<P> explore_with_events(const typename P::Config& config, const ExploreOptions& options) {
+  Exploration<Erased> erased = explore_erased(erase_config<P>(config), options);
+  Exploration<P> found{std::move(erased.result), {}};
+  for (std::size_t index = 0; index < erased.events.size(); ++index) {
+    if (!erased.events[index]) continue;
+    std::vector<world::Event<P>>& events = found.events[index].emplace();
+    for (const world::Event<Erased>& event : *erased.events[index]) {
+      events.push_back({event.kind, event.process, event.key, {}, {}, event.choices, event.cut});
+      if (event.message) events.back().message = typed<typename P::Message>(*event.message);
+      if (event.timer) events.back().timer = typed<TimerType<P>>(*event.timer);
+    }
+  }
+  return found;
+}
+
 // Depth-first search may come upon another violation first, and takes a longer way.
 void expect_deep_violation(const bracha::Config& config, const ProcessSet& byzantine, std::size_t shortest) {
   const auto deep = explore_with_events<Protocol>(config, options(Engine::kDepthFirst, byzantine));

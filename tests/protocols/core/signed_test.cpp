@@ -1,4 +1,4 @@
-// Signed statements: made by Context::sign alone, out of reach of visitors that write, and all found by verify_all.
+// Signed statements: made by Context::sign alone, out of reach of visitors that write, and all found again.
 #include "protocols/core/signed.hpp"
 
 #include <cstdint>
@@ -92,20 +92,11 @@ TEST(Signed, CannotBeMadeFromItsParts) {
   EXPECT_FALSE((std::is_reference_v<decltype(std::declval<Signed<Leaf>&>().signer())>));
 }
 
-TEST(Signed, VerifyAllFindsEveryOne) {
+TEST(Signed, EveryOneIsVisited) {
   const Certificate value = certificate();
   int visits = 0;
-  EXPECT_TRUE(verify_all(value, [&](const auto&) { return ++visits > 0; }));
+  reflect::for_each_signed(reflect::const_ref(value), [&](const reflect::SignedView&) { ++visits; });
   EXPECT_EQ(visits, 8);  // vote, two votes, one by process, two in the table, and the nested one twice
-}
-
-TEST(Signed, OneBadSignatureIsEnough) {
-  const Certificate value = certificate();
-  for (int bad = 1; bad <= 8; ++bad) {
-    int visits = 0;
-    EXPECT_FALSE(verify_all(value, [&](const auto&) { return ++visits != bad; })) << bad;
-  }
-  EXPECT_TRUE(verify_all(std::uint64_t{5}, [](const auto&) { return false; }));
 }
 
 using BrachaContext = Context<bracha::Protocol>;

@@ -1,7 +1,6 @@
 // A payment through two hyperedges, on the chain's time.
 #include <gtest/gtest.h>
 
-#include "studies/hypergraph/key_set.hpp"
 #include "studies/hypergraph/pair_model.hpp"
 #include "studies/hypergraph/pair_state.hpp"
 
@@ -17,14 +16,6 @@ TEST(TwoHyperedges, StatePacksToTheLastBit) {
   EXPECT_EQ(pack(again), pack(state));
   EXPECT_EQ(again.edges[0].timer, 12);
   EXPECT_EQ(again.edges[1].leaf, LeafStatus::cancelled);
-}
-
-TEST(KeySetOf, NumbersEachKeyOnce) {
-  KeySet<std::uint64_t> keys;
-  EXPECT_EQ(keys.insert(7), std::pair(0U, true));
-  EXPECT_EQ(keys.insert(9), std::pair(1U, true));
-  EXPECT_EQ(keys.insert(7), std::pair(0U, false));
-  EXPECT_EQ(keys[1], 9U);
 }
 
 TEST(TwoHyperedges, NobodyHonestLosesWhenMoneyIsHeld) {
