@@ -78,7 +78,7 @@ parley_test_program(tcp "net/(pages|store|tcp|wire)/" LINKS parley_library next_
 parley_test_program(commands
                     "cli/(digests|docs|edges|fault_model|horizons|progress|scenarios|smoke|standard_invariants)_test"
                     LINKS program_for_tests)
-parley_test_program(cli cli/ compat/ experiment/ targets/ LINKS parley_library program_for_tests)
+parley_test_program(cli cli/ stored/ experiment/ targets/ LINKS parley_library program_for_tests)
 parley_test_program(public parley/ LINKS parley_library all_fields)
 parley_test_program(runtime examples/embedded_node LINKS parley_runtime)
 parley_test_program(tidy tidy/ tools/)
@@ -101,20 +101,20 @@ function(parley_released_program name library)
   add_executable(${name} ${ARGN})
   parley_compile_as(${name} test NO_PRECOMPILED)
   target_link_libraries(${name} PRIVATE ${library} rapidcheck GTest::gtest_main)
-  parley_add_test(compat/${name} COMMAND $<TARGET_FILE:${name}> NEEDS ${name})
+  parley_add_test(stored/${name} COMMAND $<TARGET_FILE:${name}> NEEDS ${name})
 endfunction()
 # Programs of earlier releases may be C++20 (decision 52).
 file(GLOB public_headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/parley/*.hpp)
 list(TRANSFORM public_headers PREPEND -include)
 list(TRANSFORM Boost_INCLUDE_DIRS PREPEND -I OUTPUT_VARIABLE boost_folders)
-parley_add_test(compat/cxx20 NEEDS parley
+parley_add_test(stored/cxx20 NEEDS parley
                 COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -pedantic-errors -fsyntax-only -I${PROJECT_SOURCE_DIR}
                         ${boost_folders} ${public_headers} ${PROJECT_SOURCE_DIR}/examples/embedded/main.cpp)
-parley_released_program(api_0_6 Parley::parley compat/api/release_0_6.cpp)
+parley_released_program(api_0_6 Parley::parley stored/api/release_0_6.cpp)
 target_link_libraries(api_0_6 PRIVATE ${libraries_protocols/broadcast/bracha})
-parley_released_program(api_0_7 Parley::parley compat/api/release_0_7.cpp)
+parley_released_program(api_0_7 Parley::parley stored/api/release_0_7.cpp)
 target_link_libraries(api_0_7 PRIVATE ${libraries_protocols/broadcast/bracha})
-parley_released_program(api_0_8 Parley::parley compat/api/release_0_8.cpp)
+parley_released_program(api_0_8 Parley::parley stored/api/release_0_8.cpp)
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
@@ -166,8 +166,8 @@ if(TARGET parley_preload)
     parley_add_test(cli/campaigns/${name} NEEDS ${needs} module_raft
                     COMMAND ${PARLEY_PYTHON} ${campaigns}/${name}_test.py $<TARGET_FILE:parley>)
   endforeach()
-  parley_add_test(compat/results_0_6 NEEDS ${needs} module_bully
-                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/compat/results_0_6_test.py $<TARGET_FILE:parley>)
+  parley_add_test(stored/results_0_6 NEEDS ${needs} module_bully
+                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stored/results_0_6_test.py $<TARGET_FILE:parley>)
 endif()
 foreach(name builds cpp handlers models oracle quorums)
   parley_add_test(cli/proofs/${name} NEEDS parley ${PARLEY_PART_MODULES}

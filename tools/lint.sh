@@ -3,7 +3,7 @@
 #   tools/lint.sh           on the files that changed since the last release
 #   tools/lint.sh --all     on all files, as for a release
 #   tools/lint.sh FILE...   on these
-# The first two leave out the files of release 0.1.0, moved or not (cmake/moved_files.txt), and tests/compat/data.
+# The first two leave out the files of release 0.1.0, moved or not (cmake/moved_files.txt), and tests/stored/data.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 first_release=1c24d48
@@ -16,7 +16,7 @@ if (($# == 0)) || [[ $1 == --all ]]; then
   old=$(git ls-tree -r --name-only "$first_release")
   old+=$'\n'$(awk 'NR == FNR { had[$1]; next } $1 in had { print $2 }' <(echo "$old") cmake/moved_files.txt)
   changed=$(git diff --name-only --no-renames --diff-filter=d "$since")
-  mapfile -t files < <(grep -vxF -f <(echo "$old") <<<"$changed" | grep -v '^tests/compat/data/')
+  mapfile -t files < <(grep -vxF -f <(echo "$old") <<<"$changed" | grep -v '^tests/stored/data/')
   set -- "${files[@]}"
 fi
 mapfile -t code < <(printf '%s\n' "$@" | grep -E '\.[ch]pp$')

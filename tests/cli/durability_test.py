@@ -226,7 +226,7 @@ class LocalGateways(Case):
         self.assertIn("A lost log", self.refusal("pbft.json"))
 
     def test_the_store_of_release_0_8_opens(self):
-        with tarfile.open(ROOT / "tests/compat/data/0.8.0/gateway.tar.xz") as archive:
+        with tarfile.open(ROOT / "tests/stored/data/0.8.0/gateway.tar.xz") as archive:
             archive.extractall(self.folder)
         for _ in range(2):
             gateway = self.serve("store.json")

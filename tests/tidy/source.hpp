@@ -101,7 +101,7 @@ inline Source make_source(std::string path, std::string text) {
 }
 
 inline bool is_code(const Source& source) {
-  if (source.path.starts_with("tests/compat/data/")) return false;  // kept as it was released
+  if (source.path.starts_with("tests/stored/data/")) return false;  // kept as it was released
   return source.path.ends_with(".hpp") || source.path.ends_with(".cpp") || source.path.ends_with(".cu");
 }
 

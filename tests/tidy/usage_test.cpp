@@ -50,7 +50,7 @@ Findings check_data(const Sources& sources) {
   for (const Source& source : sources) {
     const bool scenario = source.path.starts_with("tests/scenarios/") && source.path.ends_with(".scenario");
     const bool data = source.path.starts_with("tests/") && source.path.find("/data/") != std::string::npos;
-    if (source.path.starts_with("tests/compat/data/")) continue;  // a release's folder is used as a whole
+    if (source.path.starts_with("tests/stored/data/")) continue;  // a release's folder is used as a whole
     if (scenario && !mentioned_in_tests(sources, "\"" + folder_of(source.path).substr(6) + "\""))
       findings.push_back({source.path, 1, "no test runs the scenarios of its folder"});
     if (data && !mentioned_in_tests(sources, name_of(source.path)) &&

@@ -73,7 +73,7 @@ class OneFolder(Case):
             shutil.rmtree(self.out)
 
     def test_a_sweep_stays_until_it_is_in_the_way_and_then_moves_whole(self):
-        shutil.unpack_archive(HERE.parents[1] / "compat/data/0.6.0/results.tar.xz", self.folder / "released")
+        shutil.unpack_archive(HERE.parents[1] / "stored/data/0.6.0/results.tar.xz", self.folder / "released")
         (self.folder / "released/sweep").rename(self.out)
         shutil.rmtree(self.out / "hosts")
         measured = contents(self.out.rglob("*"))

@@ -15,7 +15,7 @@ class Explaining : public ScriptFixture {
   }
   std::string replay_released(const std::string& name) const {
     return expect_status(1,
-                         "cmake -E tar xf \"$SOURCE\"/tests/compat/data/0.1.0/stored.tar.xz traces\n"
+                         "cmake -E tar xf \"$SOURCE\"/tests/stored/data/0.1.0/stored.tar.xz traces\n"
                          "parley replay traces/" +
                              name + ".trace.jsonl");
   }

@@ -115,18 +115,18 @@ class Verdicts(Case):
         self.assertEqual(self.parley(0, f"test {FINDING} --budget 3")["metrics"]["runs"], 3)
 
     def test_the_starter_and_a_finding_of_release_0_5_still_work(self):
-        shutil.unpack_archive(HERE.parents[1] / "compat/data/0.5.0/servers.tar.xz", self.folder)
+        shutil.unpack_archive(HERE.parents[1] / "stored/data/0.5.0/servers.tar.xz", self.folder)
         self.parley(1, "test finding.faults.json --threads 1 --set sync=never")
         self.assertIn("linearizability: ", self.said)
         self.parley(0, "test finding.faults.json --threads 1 --budget 3")
 
     def test_the_starter_and_a_run_of_release_0_6_still_work(self):
-        shutil.unpack_archive(HERE.parents[1] / "compat/data/0.6.0/stored.tar.xz", self.folder / "stored")
+        shutil.unpack_archive(HERE.parents[1] / "stored/data/0.6.0/stored.tar.xz", self.folder / "stored")
         shutil.copytree(self.folder / "stored/servers", self.folder, dirs_exist_ok=True)
         self.assertEqual(self.parley(0, "test run.faults.json --threads 1 --budget 1")["metrics"]["runs"], 1)
 
     def test_the_starter_and_a_finding_of_release_0_7_still_work(self):
-        shutil.unpack_archive(HERE.parents[1] / "compat/data/0.7.0/stored.tar.xz", self.folder / "stored")
+        shutil.unpack_archive(HERE.parents[1] / "stored/data/0.7.0/stored.tar.xz", self.folder / "stored")
         shutil.copytree(self.folder / "stored/servers", self.folder, dirs_exist_ok=True)
         self.parley(1, "test finding.faults.json --threads 1 --set sync=never")
         self.assertIn("linearizability: ", self.said)

@@ -85,7 +85,7 @@ class Protobuf(Case):
         self.parley(0, "up wire --set deploy/seconds=1")
 
     def test_a_log_of_release_0_8_opens_and_then_survives_a_changed_schema(self):
-        with tarfile.open(DATA.parents[1] / "compat/data/0.8.0/protobuf.tar.xz") as archive:
+        with tarfile.open(DATA.parents[1] / "stored/data/0.8.0/protobuf.tar.xz") as archive:
             archive.extractall(self.folder)
         cluster = json.loads((self.folder / "cluster.json").read_text())
         with socket.create_server(("127.0.0.1", 0)) as free:

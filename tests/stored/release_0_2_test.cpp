@@ -1,6 +1,6 @@
-// What release 0.2.0 wrote keeps working. Everything in compat/data/0.2.0 comes from that release and must never be
+// What release 0.2.0 wrote keeps working. Everything in stored/data/0.2.0 comes from that release and must never be
 // regenerated. The keys in stored.tar.xz are throwaway ones.
-#include "tests/compat/stored_release.hpp"
+#include "tests/stored/stored_release.hpp"
 
 namespace parley::cli {
 namespace {

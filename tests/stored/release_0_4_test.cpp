@@ -1,6 +1,6 @@
-// What release 0.4.0 wrote, and what was written against it, keeps working. Nothing in compat/data/0.4.0 may be
+// What release 0.4.0 wrote, and what was written against it, keeps working. Nothing in stored/data/0.4.0 may be
 // regenerated. The keys in stored.tar.xz are throwaway ones.
-#include "tests/compat/stored_release.hpp"
+#include "tests/stored/stored_release.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,4 +1,4 @@
-// What release 0.1.0 wrote keeps working. Everything in compat/data/0.1.0 comes from that release and must never be
+// What release 0.1.0 wrote keeps working. Everything in stored/data/0.1.0 comes from that release and must never be
 // regenerated. stored.tar.xz holds traces, counterexamples, a history, a search checkpoint, and cluster folders with
 // logs and throwaway keys.
 #include <nlohmann/json.hpp>
@@ -13,7 +13,7 @@ class Released : public ScriptFixture {
  protected:
   void SetUp() override {
     expect_status(0,
-                  "cp -r \"$SOURCE\"/tests/compat/data/0.1.0/* . && cmake -E tar xf stored.tar.xz &&"
+                  "cp -r \"$SOURCE\"/tests/stored/data/0.1.0/* . && cmake -E tar xf stored.tar.xz &&"
                   " chmod 600 clusters/*/keys/*");
   }
 
@@ -52,7 +52,7 @@ TEST_F(Released, ASeedGivesTheSameRuns) {
 // This trace comes from the protocol folders of that release, compiled with --source.
 TEST_F(Released, ALateRefusalWithAnEmptyLogReplays) {
   expect_status(0, R"(
-      cmake -E tar xf "$SOURCE"/tests/compat/data/0.1.0-handlers/traces.tar.xz
+      cmake -E tar xf "$SOURCE"/tests/stored/data/0.1.0-handlers/traces.tar.xz
       parley replay --quiet late_refusal.trace.jsonl)");
 }
 

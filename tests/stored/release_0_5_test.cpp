@@ -1,13 +1,13 @@
-// What release 0.5.0 wrote, and what was written against it, keeps working. Nothing in compat/data/0.5.0 may be
+// What release 0.5.0 wrote, and what was written against it, keeps working. Nothing in stored/data/0.5.0 may be
 // regenerated.
-#include "tests/compat/stored_release.hpp"
+#include "tests/stored/stored_release.hpp"
 
 namespace parley::cli {
 namespace {
 
 class FifthRelease : public StoredRelease {
  protected:
-  void SetUp() override { expect_status(0, R"(cmake -E tar xf "$SOURCE"/tests/compat/data/0.5.0/stored.tar.xz)"); }
+  void SetUp() override { expect_status(0, R"(cmake -E tar xf "$SOURCE"/tests/stored/data/0.5.0/stored.tar.xz)"); }
 };
 
 TEST_F(FifthRelease, TracesReplay) {

@@ -1,6 +1,6 @@
-// What release 0.7.0 wrote, and what was written against it, keeps working. Nothing in compat/data/0.7.0 may be
+// What release 0.7.0 wrote, and what was written against it, keeps working. Nothing in stored/data/0.7.0 may be
 // regenerated. Its keys are throwaway ones, and the specification's run names a folder that does not exist.
-#include "tests/compat/stored_release.hpp"
+#include "tests/stored/stored_release.hpp"
 
 namespace parley::cli {
 namespace {
@@ -18,7 +18,7 @@ TEST_F(SeventhRelease, PaymentsReplay) {
 // message for offered requests, which must not change what the seeds of `craft` stand for.
 TEST_F(SeventhRelease, ProtocolsThatGotAMessageReplay) {
   expect_status(0, R"(
-      cmake -E tar xf "$SOURCE"/tests/compat/data/0.7.0-handlers/traces.tar.xz
+      cmake -E tar xf "$SOURCE"/tests/stored/data/0.7.0-handlers/traces.tar.xz
       for trace in {hashed_bracha,htlc_network}-{craft,up}.trace.jsonl; do
         parley replay --quiet $trace || exit
       done)");

@@ -11,7 +11,7 @@ namespace parley::cli {
 class StoredRelease : public ScriptFixture {
  protected:
   void unpack(const std::string& release) const {
-    expect_status(0, "cp -r \"$SOURCE\"/tests/compat/data/" + release +
+    expect_status(0, "cp -r \"$SOURCE\"/tests/stored/data/" + release +
                          "/* .; cmake -E tar xf stored.tar.xz; chmod 600 */*/keys/*");
   }
 

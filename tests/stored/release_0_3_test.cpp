@@ -1,7 +1,7 @@
-// What release 0.3.0 wrote, and what was written against it, keeps working. Nothing in compat/data/0.3.0 may be
+// What release 0.3.0 wrote, and what was written against it, keeps working. Nothing in stored/data/0.3.0 may be
 // regenerated. The keys in stored.tar.xz are throwaway ones.
 #include "deploy/fleet/stored_result.hpp"
-#include "tests/compat/stored_release.hpp"
+#include "tests/stored/stored_release.hpp"
 
 namespace parley::cli {
 namespace {

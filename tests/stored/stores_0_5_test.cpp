@@ -1,6 +1,6 @@
-// The stores of release 0.5.0 open whole. Nothing in compat/data/0.5.0/stores may be regenerated. Its keys are
+// The stores of release 0.5.0 open whole. Nothing in stored/data/0.5.0/stores may be regenerated. Its keys are
 // throwaway ones.
-#include "tests/compat/stored_release.hpp"
+#include "tests/stored/stored_release.hpp"
 
 namespace parley::cli {
 namespace {
@@ -8,7 +8,7 @@ namespace {
 class FifthReleaseStores : public StoredRelease {
  protected:
   void unpack_only(const std::string& folder) const {
-    expect_status(0, "cmake -E tar xf \"$SOURCE\"/tests/compat/data/0.5.0/stores/stored.tar.xz " + folder);
+    expect_status(0, "cmake -E tar xf \"$SOURCE\"/tests/stored/data/0.5.0/stores/stored.tar.xz " + folder);
   }
 };
 
