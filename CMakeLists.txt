@@ -32,7 +32,6 @@ include(cmake/ParleyAddProtocol.cmake)
 include(cmake/Catalog.cmake)
 include(cmake/Tracer.cmake)
 include(cmake/PythonNative.cmake)
-include(cmake/Released.cmake)
 add_subdirectory(cli)
 include(cmake/Install.cmake)
 

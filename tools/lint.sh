@@ -3,7 +3,7 @@
 #   tools/lint.sh           on the files that changed since the last release
 #   tools/lint.sh --all     on all files, as for a release
 #   tools/lint.sh FILE...   on these
-# The first two leave out the files of release 0.1.0, moved or not (cmake/moved_files.txt), and tests/stored/data.
+# The first two leave out the files of release 0.1.0 (tools/first_release_files.txt) and tests/stored/data.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 first_release=1c24d48
@@ -13,10 +13,8 @@ if (($# == 0)) || [[ $1 == --all ]]; then
   since=$last_release
   # New rules apply to unchanged files too.
   (($# == 0)) && git diff --quiet "$since" -- .clang-format .clang-tidy ruff.toml rustfmt.toml || since=$first_release
-  old=$(git ls-tree -r --name-only "$first_release")
-  old+=$'\n'$(awk 'NR == FNR { had[$1]; next } $1 in had { print $2 }' <(echo "$old") cmake/moved_files.txt)
   changed=$(git diff --name-only --no-renames --diff-filter=d "$since")
-  mapfile -t files < <(grep -vxF -f <(echo "$old") <<<"$changed" | grep -v '^tests/stored/data/')
+  mapfile -t files < <(grep -vxF -f tools/first_release_files.txt <<<"$changed" | grep -v '^tests/stored/data/')
   set -- "${files[@]}"
 fi
 mapfile -t code < <(printf '%s\n' "$@" | grep -E '\.[ch]pp$')
@@ -71,7 +69,7 @@ for schema in tests/parley/all_fields.proto tests/targets/compiled/wire/wire.pro
   protoc -I "$(dirname "$schema")" --cpp_out="$units/generated" "$schema"
 done
 flags=(-std=c++23 -isystem "$units/generated" -isystem build/unpacked/usr/include -w -fno-caret-diagnostics
-  -I. -Iexamples/starter -Ibuild/released -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"')
+  -I. -Iexamples/starter -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"')
 [[ $(uname -m) != x86_64 ]] || flags+=(-mavx2) # for the vector kernels
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # saves clang-tidy a fifth of its time
 printf '#include <%s>\n' cmake/precompiled.hpp fmt/format.h nlohmann/json.hpp >"$units/libraries.hpp"
