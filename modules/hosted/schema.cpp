@@ -365,8 +365,12 @@ class SchemaReader {
 std::unique_ptr<const Schema> read_schema(std::string_view text, const std::string& file) {
   const nlohmann::json document = faults::parse_json(text, file);
   const Place root(document, file, "schema");
-  if (const std::uint64_t version = root.require("interface").whole(0); version == 0 || version > kInterface)
-    root.fail_at("interface", fmt::format("expected version 1 to {}, found {}", kInterface, version));
+  if (const std::uint64_t version = root.require("interface").whole(0); version != kInterface) {
+    const std::string_view step = version < kInterface
+                                      ? "replace the program's copy of the kit with the one that parley new writes"
+                                      : "upgrade Parley";
+    root.fail_at("interface", fmt::format("expected version {}, found {}; {}", kInterface, version, step));
+  }
   if (const auto error = root.find("error")) throw InputError(file, "", error->text());
   auto schema = std::make_unique<Schema>();
   SchemaReader(root, *schema).read();

@@ -8,7 +8,7 @@
 
 namespace parley::hosted {
 
-inline constexpr std::uint64_t kInterface = 3;  // and those before
+inline constexpr std::uint64_t kInterface = 3;
 inline constexpr std::size_t kMostProperties = 32;
 inline constexpr std::size_t kMostSites = 1 << 20;
 

@@ -55,11 +55,9 @@ class Released(Case):
         )
         self.assertEqual(now["metrics"]["steps"], then["metrics"]["steps"])
 
-    def test_its_kit_is_understood(self):
-        self.parley(0, "attack flawed.json --source kit/flawed --budget 50")
-        for bug, name in (("hasty", "agreement"), ("all_wait", "termination"), ("first_caller", "handlers_return")):
-            found = self.parley(1, f"attack flawed.json --source kit/flawed --set parameters/bug={bug}")
-            self.assertEqual(found["findings"][0]["property"], name)
+    def test_its_kit_is_told_how_to_upgrade(self):
+        self.parley(2, "attack flawed.json --source kit/flawed")
+        self.assertIn("replace the program's copy of the kit", self.said)
 
     def test_a_user_of_the_python_testing_api(self):
         given = {"PARLEY": PARLEY, "PYTHONPATH": str(HERE.parents[1] / "python"), "TMPDIR": str(self.folder)}

@@ -186,7 +186,7 @@ class Features(Case):
 
     def test_another_program_speaks_the_interface(self):
         schema = {
-            "interface": 1,
+            "interface": 3,
             "name": "bare",
             "code": "1",
             "config": 1,
@@ -213,7 +213,8 @@ class Features(Case):
             (1, "never", {}, [1, 10, 0, 0, 1, 5]),
             (2, "a value of the declared type", {}, [1, 10, 0, 0, 0]),
             (2, "schema/output", {"output": 4}, []),
-            (2, "expected version 1 to 3", {"interface": 4}, []),
+            (2, "found 2; replace the program's copy of the kit", {"interface": 2}, []),
+            (2, "found 4; upgrade Parley", {"interface": 4}, []),
         ]:
             self.write(
                 "bare",
