@@ -187,7 +187,8 @@ std::vector<ProtocolSummary> protocol_summaries() {
   const std::lock_guard lock(modules_mutex);
   std::vector<ProtocolSummary> all;
   for (const auto& [described, file, is_users] : loaded_protocols)
-    if (is_users) all.push_back({described.table->facts.name, described.family, {}, described.models, described.no_model});
+    if (is_users)
+      all.push_back({described.table->facts.name, described.family, {}, described.models, described.no_model});
   for (const ProtocolSummary& summary : built_in_catalog().protocols)
     if (std::ranges::find(all, summary.name, &ProtocolSummary::name) == all.end()) all.push_back(summary);
   return all;
