@@ -18,6 +18,7 @@
 #include "net/tcp/clock_watch.hpp"
 #include "net/tcp/metrics_text.hpp"
 #include "net/tcp/verifier.hpp"
+#include "protocols/core/traits.hpp"
 #include "support/environment.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
@@ -235,9 +236,8 @@ void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
   if (options_.metrics.host.empty()) return;
   const tcp::MetricsLabels labels{cluster.id, cluster.protocol, options_.id};
   const std::string overrides = tcp::overrides_to_prometheus(tcp::unsafe_overrides(cluster).size(), labels);
-  // A Raft server names its voters unless all servers vote, former spares too.
-  const bool is_raft_server = cluster.protocol == "raft" && options_.id < cluster.node_count;
-  const std::size_t quorum = is_raft_server ? cluster.node_count / 2 + 1 : tcp::quorum_of(cluster);
+  const bool names_voters = protocol_traits(cluster.protocol).names_voters && options_.id < cluster.node_count;
+  const std::size_t quorum = names_voters ? cluster.node_count / 2 + 1 : tcp::quorum_of(cluster);
   const tcp::StakeQuorum stake = tcp::stake_quorum_of(cluster);
   const auto respond = [=, this](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
     if (request.path == "/metrics") {

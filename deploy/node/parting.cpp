@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/consensus/raft/hand_over.hpp"
+#include "protocols/core/node_signals.hpp"
 
 namespace parley::cli {
 namespace {
@@ -18,7 +18,7 @@ std::vector<std::uint64_t> order_to_stop(const tcp::NodeMetrics& metrics) {
   const auto servers = std::min<std::size_t>({metrics.transport.node_count, metrics.transport.peers.size(), 64});
   for (std::size_t peer = 0; peer < servers; ++peer)
     if (!metrics.transport.peers[peer].up) unlinked |= std::uint64_t{1} << peer;
-  return {raft::kStopLabel, unlinked};
+  return {kStopLabel, unlinked};
 }
 
 }  // namespace
@@ -28,7 +28,7 @@ void Parting::begin(std::function<void()> done) {
   constexpr std::chrono::seconds kLongest{2};
   const tcp::NodeMetrics before = node_.metrics();
   const bool has_stepped_down = node_.fire && value_of_gauge(before, "leads") == 1 &&
-                                node_.fire(names::type_name<raft::HeartbeatDue>(), order_to_stop(before)) &&
+                                node_.fire(kStepDownTimer, order_to_stop(before)) &&
                                 value_of_gauge(node_.metrics(), "leads") == 0;
   if (!has_stepped_down) return done();
   done_ = std::move(done);
@@ -42,7 +42,7 @@ void Parting::look() {
   constexpr std::chrono::milliseconds kPause{2};  // clients wait meanwhile
   const tcp::NodeMetrics now = node_.metrics();
   if (!has_told_clients_ && value_of_gauge(now, "ready") == 1)
-    has_told_clients_ = node_.fire(names::type_name<raft::ElectionTimeout>(), order_to_stop(now));
+    has_told_clients_ = node_.fire(kSteppedDownTimer, order_to_stop(now));
   const bool is_over = has_told_clients_ && value_of_gauge(now, "commit_index") > own_entries_;
   if (is_over || tcp::Clock::now() >= limit_) return done_();
   alarm_.set(tcp::Clock::now() + kPause);

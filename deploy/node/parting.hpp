@@ -1,4 +1,4 @@
-// What a node does between a signal to stop and its end: a leader hands over (protocols/consensus/raft/hand_over.hpp).
+// What a node does between a signal to stop and its end: a leader hands over (protocols/core/node_signals.hpp).
 #pragma once
 
 #include "deploy/node/node_group.hpp"

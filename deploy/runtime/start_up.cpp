@@ -4,8 +4,8 @@
 
 #include "net/tcp/random_seed.hpp"
 #include "net/tcp/wal.hpp"
-#include "protocols/consensus/raft/folder.hpp"
 #include "protocols/core/copied_log.hpp"
+#include "protocols/core/node_signals.hpp"
 
 namespace parley::cli {
 namespace {
@@ -73,11 +73,11 @@ std::vector<std::uint64_t> StartUp::first_choices(const tcp::LogOpening& log) {
   const bool is_new = first_start_.is_confirmed();
   if (!is_guarded_) return {};
   if (log.is_copy) return {kCopiedLogLabel, tcp::random_seed()};
-  return {raft::choice_of_folder(tcp::random_seed(), is_new)};
+  return {choice_of_folder(tcp::random_seed(), is_new)};
 }
 
 bool StartUp::may_fire(std::string_view timer) {
-  return !timer.starts_with(names::type_name<raft::FirstStartConfirmed>()) || first_start_.is_confirmed();
+  return !timer.starts_with(kFirstStartTimer) || first_start_.is_confirmed();
 }
 
 NodeWatch::NodeWatch(const tcp::Cluster& cluster, std::uint32_t id, std::vector<std::string> unsafe_settings,

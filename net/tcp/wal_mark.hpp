@@ -38,7 +38,6 @@ class WalMark {
   // Reads the mark of that folder. Throws EnvironmentError.
   explicit WalMark(const std::string& folder);
 
-  const std::string& path() const { return path_; }
   Found found() const { return found_; }
   std::uint64_t sequence() const { return sequence_; }
   bool is_copy() const { return is_copy_; }

@@ -44,6 +44,18 @@ TEST(Rules, FewPlacesKnowAVerbByItsName) {
   EXPECT_FALSE(places.empty());
 }
 
+// What differs between protocols is in their modules' tables, or in protocols/core/traits.hpp.
+TEST(Rules, SharedCodeNamesNoProtocol) {
+  const boost::regex naming =
+      word(R"re([!=]= *"(raft|htlc_network|lightning\w*)"|#include "protocols/\w+/(raft|htlc_network|lightning\w*)/)re");
+  for (const Source& source : project())
+    if (is_code(source) &&
+        starts_with_any(source.path, {"cli/", "deploy/", "experiment/", "explain/", "modules/", "net/", "verbs/"}) &&
+        !starts_with_any(source.path, {"deploy/store/member_requests.", "verbs/sweep/quantas/"})) {
+      EXPECT_FALSE(boost::regex_search(source.text, naming)) << source.path;
+    }
+}
+
 // One bad line a ban.
 const std::map<std::string_view, std::string_view>& bad_lines() {
   static const std::map<std::string_view, std::string_view> lines{

@@ -15,7 +15,7 @@ namespace {
 constexpr std::uint64_t kDelaysToCommit = 6;
 
 bool has_commitments(const Place& root) {
-  return root.json().value("protocol", nlohmann::json()) == "lightning_routed";
+  return traits_in(root).has_commitments;
 }
 
 std::uint64_t given_or(const Place& object, std::string_view name, std::uint64_t otherwise) {
@@ -104,8 +104,13 @@ void favour_long_cheats(nlohmann::json& document) {
 
 }  // namespace
 
+ProtocolTraits traits_in(const Place& root) {
+  const nlohmann::json name = root.json().value("protocol", nlohmann::json());
+  return name.is_string() ? protocol_traits(name.get<std::string>()) : ProtocolTraits{};
+}
+
 bool routes_over_channels(const Place& root) {
-  return has_commitments(root) || root.json().value("protocol", nlohmann::json()) == "lightning_network";
+  return traits_in(root).channel_graph == ChannelGraph::kGiven;
 }
 
 // A node may start to wait one delay after a block that it has not yet seen, and the answer takes two more.

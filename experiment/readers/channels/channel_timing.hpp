@@ -1,4 +1,4 @@
-// What an experiment of lightning_network or lightning_routed assumes about time, unless it says otherwise.
+// What an experiment of routed payments assumes about time, unless it says otherwise.
 #pragma once
 
 #include <filesystem>
@@ -6,10 +6,12 @@
 #include <nlohmann/json.hpp>
 
 #include "experiment/document.hpp"
+#include "protocols/core/traits.hpp"
 
 namespace parley::cli {
 
-// Whether the experiment is of one of these protocols.
+// Those of the protocol that the experiment names, if any.
+ProtocolTraits traits_in(const Place& root);
 bool routes_over_channels(const Place& root);
 
 // Whether the bound on delays lets a peer answer before a node gives up on it. REQUIRES: add_channel_timing is done.

@@ -226,7 +226,8 @@ void check_fixed_layout(const Place& root) {
 void list_channels(nlohmann::json& document, const std::filesystem::path& name) {
   const Place root(document, name.string());
   if (!root.has("protocol")) return;
-  if (document["protocol"] == "htlc_network" && topology_type(root) != "complete") check_fixed_layout(root);
+  if (traits_in(root).channel_graph == ChannelGraph::kFixed && topology_type(root) != "complete")
+    check_fixed_layout(root);
   const bool draws_balances = root.has(kUniformChannels) && root.require(kUniformChannels).whole(0) > 0;
   if (draws_balances && !routes_over_channels(root))
     root.fail_at(kUniformChannels, "expected it only for the protocols lightning_network and lightning_routed");

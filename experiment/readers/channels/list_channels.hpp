@@ -1,4 +1,4 @@
-// The graph of a lightning_network experiment.
+// The graph of an experiment of routed payments.
 #pragma once
 
 #include <filesystem>

@@ -7,6 +7,7 @@
 
 #include "protocols/consensus/raft/log.hpp"
 #include "protocols/core/added.hpp"
+#include "protocols/core/node_signals.hpp"
 
 namespace parley::raft {
 
@@ -33,12 +34,6 @@ enum class Past : std::uint8_t {
   kLost,    // only a simulation knows that
   kCopied,  // it has joined, but its log is a copy (restoring.hpp)
 };
-
-// A server with an empty folder makes one choice: its id, and whether it is known to be new. A node supplies it.
-inline constexpr std::uint64_t kFolderIds = std::uint64_t{1} << 53U;
-constexpr std::uint64_t choice_of_folder(std::uint64_t random, bool is_new) {
-  return random % kFolderIds + (is_new ? 0 : kFolderIds);
-}
 
 struct Folder {
   FolderId id = 0;

@@ -6,14 +6,13 @@
 // uses and earlier releases ignore. They start an election or move a request, and either is safe at any time.
 //
 // The order to stop comes from outside, like the facts of a first start: the runtime fires HeartbeatDue, and later
-// ElectionTimeout, with two choices. These are kStopLabel and a bit for each of the first 64 servers that has no link.
+// ElectionTimeout, with kStopLabel among their choices (protocols/core/node_signals.hpp).
 #pragma once
 
 #include "protocols/consensus/raft/raft.hpp"
 
 namespace parley::raft {
 
-inline constexpr std::uint64_t kStopLabel = 0x73746f7070696e67;  // "stopping"; no draw of Raft is that large
 inline constexpr std::uint32_t kHandOverRequest = 0;
 
 // Before a server's timer. Returns whether this has been its whole step.
