@@ -46,8 +46,8 @@ TEST(Rules, FewPlacesKnowAVerbByItsName) {
 
 // What differs between protocols is in their modules' tables, or in protocols/core/traits.hpp.
 TEST(Rules, SharedCodeNamesNoProtocol) {
-  const boost::regex naming =
-      word(R"re([!=]= *"(raft|htlc_network|lightning\w*)"|#include "protocols/\w+/(raft|htlc_network|lightning\w*)/)re");
+  const boost::regex naming = word(R"re([!=]= *"(raft|htlc_network|lightning\w*)"|)re"
+                                   R"re(#include "protocols/\w+/(raft|htlc_network|lightning\w*)/)re");
   for (const Source& source : project())
     if (is_code(source) &&
         starts_with_any(source.path, {"cli/", "deploy/", "experiment/", "explain/", "modules/", "net/", "verbs/"}) &&
