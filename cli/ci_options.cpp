@@ -1,7 +1,9 @@
 #include "cli/ci_options.hpp"
 
+#include "cli/junit.hpp"
 #include "cli/result/brief_scope.hpp"
 #include "targets/core/option_checks.hpp"
+#include "verbs/attack/attack_command.hpp"
 
 namespace parley::cli {
 
@@ -13,9 +15,10 @@ void add_ci_options(CLI::App& app, Command& command) {
       ->check(seconds_within(0.01, 1e9));
   test.add_option("--budget", command.runs, "runs for that search")->check(CLI::Range(1U, 1'000'000'000U));
   CLI::App& attack = *app.get_subcommand("attack");
-  attack.add_flag("--keep-going", command.keep_going, "go on after a finding, and collect distinct ones");
-  attack.add_flag("--resume", command.resume, "continue the campaign in the output folder, with new seeds");
-  attack.add_option("--known", command.known, "causes of findings that do not fail the campaign, one per line")
+  AttackCommand& given = command.own<AttackCommand>();
+  attack.add_flag("--keep-going", given.keep_going, "go on after a finding, and collect distinct ones");
+  attack.add_flag("--resume", given.resume, "continue the campaign in the output folder, with new seeds");
+  attack.add_option("--known", given.known, "causes of findings that do not fail the campaign, one per line")
       ->check(path_name());
   const auto require = [&command](const std::string& name) {
     command.required = static_cast<Strength>(std::ranges::find(kStrengthNames, name) - kStrengthNames.begin());
@@ -23,7 +26,7 @@ void add_ci_options(CLI::App& app, Command& command) {
   for (const char* verb :
        {"attack", "check", "conform", "explore", "load", "replay", "simulate", "test", "tour", "up", "verify"}) {
     app.get_subcommand(verb)
-        ->add_option("--junit", command.junit, "write the verdicts as JUnit XML to this file")
+        ->add_option("--junit", command.own<JunitCommand>().junit, "write the verdicts as JUnit XML to this file")
         ->check(path_name());
     app.get_subcommand(verb)->add_flag("--scope", command.own<ScopeOptions>().is_full, "print every limit in full");
     app.get_subcommand(verb)

@@ -1,8 +1,3 @@
-#include "cli/ci_options.hpp"
-#include "cli/dispatch.hpp"
-#include "cli/result/ending.hpp"
-#include "cli/run_command.hpp"
-
 #include <algorithm>
 #include <cstdio>
 #include <exception>
@@ -12,15 +7,21 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/ci_options.hpp"
+#include "cli/dispatch.hpp"
 #include "cli/errors.hpp"
 #include "cli/help.hpp"
 #include "cli/input/arguments.hpp"
 #include "cli/junit.hpp"
 #include "cli/output.hpp"
 #include "cli/report/page.hpp"
+#include "cli/result/ending.hpp"
+#include "cli/run_command.hpp"
 #include "cli/source_tools.hpp"
 #include "cli/verbs/verbs.hpp"
 #include "cli/words.hpp"
+#include "deploy/cluster/cluster_command.hpp"
+#include "deploy/node/node_options.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/ranks.hpp"
 #include "net/cluster/shell_words.hpp"
@@ -28,6 +29,8 @@
 #include "targets/core/option_checks.hpp"
 #include "targets/core/require_file.hpp"
 #include "verbs/command/same_job.hpp"
+#include "verbs/core/explore_command.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 
@@ -82,27 +85,28 @@ void add_explore_verb(CLI::App& app, Command& command) {
                   "bounded (fewest departures from the timely run), random (walks) "
                   "or quorums (a quorum is one step)")
       ->check(CLI::IsMember({"bfs", "dfs", "deepening", "bounded", "random", "quorums"}));
+  ExploreCommand& given = command.own<ExploreCommand>();
   explore
-      .add_option("--walks", command.walks,
+      .add_option("--walks", given.walks,
                   "random walks beside the search (default: no limit; 0: off), or of --engine random (default: 1000)")
       ->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1'000'000'000'000}));
   explore
-      .add_option("--liveness", command.liveness,
+      .add_option("--liveness", given.liveness,
                   "search for fair cycles: on, off or auto (default: auto, up to 2 million states)")
       ->check(CLI::IsMember({"on", "off", "auto"}));
-  explore.add_option("--max-states", command.max_states, "stop after this many states")->check(whole_number());
-  explore.add_option("--checkpoint", command.checkpoint, "save the search to this file; resume any search saved there")
+  explore.add_option("--max-states", given.max_states, "stop after this many states")->check(whole_number());
+  explore.add_option("--checkpoint", given.checkpoint, "save the search to this file; resume any search saved there")
       ->check(path_name());
   explore
-      .add_option("--spill", command.spill,
+      .add_option("--spill", given.spill,
                   "spill states to this folder at the memory limit; resume any search saved there")
       ->check(path_name());
-  explore.add_flag("--adopt-checkpoint", command.adopt_checkpoint,
+  explore.add_flag("--adopt-checkpoint", given.adopt_checkpoint,
                    "resume another build's checkpoint; you vouch that protocol, experiment and options are the same");
-  explore.add_flag("--symmetry", command.symmetry, "symmetry reduction: on or off (default)");
+  explore.add_flag("--symmetry", given.symmetry, "symmetry reduction: on or off (default)");
   CLI::Option* serve =
-      explore.add_flag("--serve", command.serve, "serve a page on localhost for stepping through the states");
-  explore.add_option("--port", command.port, "port of that page (default: any free port)")
+      explore.add_flag("--serve", given.serve, "serve a page on localhost for stepping through the states");
+  explore.add_option("--port", given.port, "port of that page (default: any free port)")
       ->check(CLI::Range(1, 65535))
       ->needs(serve);
 }
@@ -146,10 +150,12 @@ void add_model_verbs(CLI::App& app, Command& command) {
   CLI::App& synthesize =
       add_verb(app, command, "synthesize", "MODEL", "find values of a model's unknowns that make it correct");
   for (CLI::App* verb : {&verify, &synthesize}) {
-    verb->add_option("--spec", command.specs, "check only this specification; may be repeated");
+    verb->add_option("--spec", command.own<VerifyCommand>().specs, "check only this specification; may be repeated");
     verb->add_option("--engine", command.engine, "auto, or an engine by name");
   }
-  verify.add_option("--depth,--length,--max-steps", command.depth, "steps of bounded search (default 10; .pyv: 12)")
+  verify
+      .add_option("--depth,--length,--max-steps", command.own<VerifyCommand>().depth,
+                  "steps of bounded search (default 10; .pyv: 12)")
       ->check(CLI::Range(0, 10'000));
   add_verb(app, command, "export", "TRACE", "write a recorded run as structured data");
   add_verb(app, command, "conform", "TRACE", "check a recorded run against a model");
@@ -162,38 +168,42 @@ void add_other_verbs(CLI::App& app, Command& command) {
   add_settings(add_verb(app, command, "replay", "TRACE", "re-execute a trace step by step and draw it"), command);
   CLI::App& node = *app.add_subcommand("node", "run one node of a cluster");
   add_common(node, command);
-  node.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();
-  node.add_option("--id", command.id, "this node's process id")->check(whole_number())->required();
-  node.add_option("--key", command.key, "its key file (default: keys/<id>.key beside the cluster file)");
-  node.add_option("--time-limit,--seconds", command.seconds, "stop after this many seconds")
+  ClusterCommand& asked = command.own<ClusterCommand>();
+  node.add_option("--cluster", asked.cluster, "the cluster file")->check(path_name())->required();
+  NodeCommand& given = command.own<NodeCommand>();
+  node.add_option("--id", given.id, "this node's process id")->check(whole_number())->required();
+  node.add_option("--key", given.key, "its key file (default: keys/<id>.key beside the cluster file)");
+  node.add_option("--time-limit,--seconds", asked.seconds, "stop after this many seconds")
       ->check(seconds_within(0.1, 86400));
-  node.add_option("--metrics", command.metrics, "serve /metrics, /healthz and /readyz at HOST:PORT");
-  node.add_option("--trace-mib", command.trace_mib, "stop tracing at this many MiB; the node keeps running")
+  node.add_option("--metrics", asked.metrics, "serve /metrics, /healthz and /readyz at HOST:PORT");
+  node.add_option("--trace-mib", given.trace_mib, "stop tracing at this many MiB; the node keeps running")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 20))
       ->capture_default_str();
-  add_repeatable(node, "--disk-fault", command.disk_faults,
+  add_repeatable(node, "--disk-fault", given.disk_faults,
                  "inject a disk fault (full, sync_error or torn_write): KIND:FROM:UNTIL, in ms from the start");
-  node.add_flag("--no-trace", command.no_trace, "write no trace; the run cannot be replayed");
-  node.add_option("--log-level", command.log.level,
+  node.add_flag("--no-trace", given.no_trace, "write no trace; the run cannot be replayed");
+  node.add_option("--log-level", given.log.level,
                   "minimum level of events on standard error (default: warning, with --quiet error)")
       ->check(CLI::IsMember({"debug", "info", "warning", "error", "off"}));
-  node.add_option("--log-format", command.log.format, "text or json, one line per event")
+  node.add_option("--log-format", given.log.format, "text or json, one line per event")
       ->check(CLI::IsMember({"text", "json"}));
-  node.add_flag("--status", command.status, "print the node's status to standard output every 500 ms");
-  node.add_option("--print-output", command.printed_outputs, "with --quiet: print outputs that begin with TEXT");
-  node.add_option("--with-parent", command.parent, "exit when the parent with this process id exits")
+  node.add_flag("--status", given.status, "print the node's status to standard output every 500 ms");
+  node.add_option("--print-output", given.printed_outputs, "with --quiet: print outputs that begin with TEXT");
+  node.add_option("--with-parent", given.parent, "exit when the parent with this process id exits")
       ->check(whole_number());
   add_verb(app, command, "keygen", "FILE", "create an Ed25519 secret key if missing, and print its public key");
   CLI::App& create = *app.add_subcommand("new", "write a starter: DIR for C++, or a file such as NAME.py or NAME.tla");
   add_files(create, command, "DIR");
   create.add_flag("--quiet", command.quiet, "print only errors");
   CLI::App& report = add_verb(app, command, "report", "DIR", "build an HTML report from a folder of results");
-  report.add_flag("--run", command.run, "run the experiment DIR, or each one in it, and write a page for each");
+  report.add_flag("--run", command.own<ReportOptions>().run,
+                  "run the experiment DIR, or each one in it, and write a page for each");
   add_repeatable(report, "--note", command.own<ReportOptions>().notes, "begin the page with this paragraph");
   CLI::App& list = *app.add_subcommand("list", "list protocols and studies, and the verbs that apply to them");
   add_common(list, command);
-  list.add_flag("--kinds", command.kinds, "list the kinds of file, and the verbs that take each");
-  list.add_flag("--kernels", command.kernels, "list the batch kernels with their backends and measured rates");
+  list.add_flag("--kinds", command.own<ListCommand>().kinds, "list the kinds of file, and the verbs that take each");
+  list.add_flag("--kernels", command.own<ListCommand>().kernels,
+                "list the batch kernels with their backends and measured rates");
   add_common(*app.add_subcommand("doctor", "say which features work here, and how to get the others"), command);
 }
 
@@ -240,8 +250,8 @@ void add_verbs(CLI::App& app, Command& command) {
 
 int run_parsed(const CLI::App& verb, const NamedInput& input, Command& command) {
   command.out_given = was_given(verb, "--out");
-  command.quiet = command.quiet || command.json == "-" || command.junit == "-";
-  if (command.quiet && !was_given(verb, "--log-level")) command.log.level = "error";
+  command.quiet = command.quiet || command.json == "-" || command.own<JunitCommand>().junit == "-";
+  if (command.quiet && !was_given(verb, "--log-level")) command.own<NodeCommand>().log.level = "error";
   interpret_attack_words(verb, command.own<ForeignCommand>(), command);
   prepare_source_tools(command, command.own<SourceCommand>());
   if (ranks() != nullptr) require_same_command(verb, command);

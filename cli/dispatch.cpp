@@ -7,11 +7,13 @@
 #include "cli/verbs/verbs.hpp"
 #include "deploy/cluster/run_node.hpp"
 #include "deploy/hosts/verbs.hpp"
+#include "deploy/store/store_command.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/ranks.hpp"
 #include "modules/installation.hpp"
 #include "support/privacy.hpp"
 #include "support/resources.hpp"
+#include "verbs/attack/attack_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -20,8 +22,8 @@ using Run = int (*)(const Command&, const std::atomic<bool>& stop);
 
 // All other verbs are those of a target.
 constexpr std::pair<std::string_view, Run> kVerbsWithoutTarget[] = {
-    {"agent",
-     [](const Command& command, const auto& stop) { return plugin<HostsPlugin>().agent(command, command.own<HostsCommand>(), stop); }},
+    {"agent", [](const Command& command,
+                 const auto& stop) { return plugin<HostsPlugin>().agent(command, command.own<HostsCommand>(), stop); }},
     {"doctor", [](const Command& command, const auto& /*stop*/) { return run_doctor(command); }},
     {"keygen", [](const Command& command, const auto& /*stop*/) { return run_keygen(command); }},
     {"list", run_list},
@@ -33,7 +35,8 @@ constexpr std::pair<std::string_view, Run> kVerbsWithoutTarget[] = {
 
 int dispatch(Command& command) {
   for (const std::filesystem::path& file : command.files) support::inherit_privacy(file);
-  for (const std::filesystem::path& file : {command.from, command.store.judge}) support::inherit_privacy(file);
+  for (const std::filesystem::path& file : {command.own<AttackCommand>().from, command.own<StoreCommand>().judge})
+    support::inherit_privacy(file);
   on_all_ranks([&] { return check_outputs(command), true; });
   const std::atomic<bool>& stop = stop_flag();
   const Deadline deadline(command.timeout_seconds);

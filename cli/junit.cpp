@@ -78,10 +78,10 @@ bool can_be_read_back(const std::filesystem::path& file) {
 }  // namespace
 
 int with_junit(Command& command, const std::function<int()>& verb) {
-  if (command.junit.empty() || !is_first_rank()) return verb();
+  const JunitCommand& given = command.own<JunitCommand>();
+  if (given.junit.empty() || !is_first_rank()) return verb();
   const nlohmann::json nothing = nlohmann::json::object();
-  if (can_be_read_back(command.junit))
-    write_text(command.junit, junit_report(command, nothing, "parley did not finish"));
+  if (can_be_read_back(given.junit)) write_text(given.junit, junit_report(command, nothing, "parley did not finish"));
   const std::optional<std::filesystem::path> asked = command.json;
   const std::unique_ptr<FILE, int (*)(FILE*)> scratch(std::tmpfile(), &std::fclose);
   if (scratch == nullptr) throw EnvironmentError("cannot make a temporary file for --junit");
@@ -92,14 +92,14 @@ int with_junit(Command& command, const std::function<int()>& verb) {
   try {
     status = verb();
   } catch (const std::exception& error) {
-    write_text(command.junit, junit_report(command, nothing, error.what()));
+    write_text(given.junit, junit_report(command, nothing, error.what()));
     throw;
   }
   return status_after_storing(static_cast<ExitStatus>(status), [&] {
     const nlohmann::json result = nlohmann::json::parse(std::ifstream(json), nullptr, false);
     const bool is_whole = result.is_object() && status != kExitUnusable;
-    write_text(command.junit, junit_report(command, result.is_object() ? result : nothing,
-                                           is_whole ? "" : "see the standard error of parley"));
+    write_text(given.junit, junit_report(command, result.is_object() ? result : nothing,
+                                         is_whole ? "" : "see the standard error of parley"));
     if (asked && asked != json && result.is_object()) write_text(*asked, faults::write_json(result, 2) + "\n");
   });
 }

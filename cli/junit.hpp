@@ -5,6 +5,10 @@
 
 namespace parley::cli {
 
+struct JunitCommand {
+  std::filesystem::path junit;  // empty: none
+};
+
 // Runs `verb`, and makes the report from the JSON result that it leaves, or from what it throws.
 int with_junit(Command& command, const std::function<int()>& verb);
 

@@ -12,6 +12,7 @@
 
 #include "support/document_file.hpp"
 #include "support/error.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 
@@ -48,8 +49,9 @@ bool takes_certificates(const std::filesystem::path& path) {
 void check_outputs(const Command& command) {
   if (command.out_given && !takes_files(command.out))
     throw EnvironmentError("cannot make the folder " + command.out.string() + ": choose another with --out");
-  if (!command.certificate.empty() && !takes_certificates(command.certificate))
-    throw EnvironmentError("cannot write to " + command.certificate.string() + ": choose another with --certificate");
+  const VerifyCommand& given = command.own<VerifyCommand>();
+  if (!given.certificate.empty() && !takes_certificates(given.certificate))
+    throw EnvironmentError("cannot write to " + given.certificate.string() + ": choose another with --certificate");
   if (command.json && command.json != "-" && !takes_text(*command.json))
     throw EnvironmentError("cannot write " + command.json->string() + ": choose another file with --json");
 }

@@ -7,6 +7,9 @@
 
 #include "cli/help.hpp"
 #include "cli/input/arguments.hpp"
+#include "cli/junit.hpp"
+#include "deploy/cluster/cluster_command.hpp"
+#include "deploy/store/store_command.hpp"
 #include "experiment/settings.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
@@ -14,7 +17,9 @@
 #include "targets/protocol/nemesis.hpp"
 #include "targets/protocol/options.hpp"
 #include "targets/specs/options.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/verb_table.hpp"
+#include "verbs/conform/conform_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -106,13 +111,14 @@ std::string_view name_as_input(const std::filesystem::path& file) {
 
 void refuse_output_over_input(const Command& command) {
   std::vector<std::filesystem::path> inputs = command.files;
-  inputs.insert(inputs.end(), {command.source, command.from, command.known, command.model, command.cluster});
+  inputs.insert(inputs.end(), {command.source, command.own<AttackCommand>().from, command.own<AttackCommand>().known,
+                               command.own<ConformCommand>().model, command.own<ClusterCommand>().cluster});
   for (const std::filesystem::path& input : inputs)
-    for (const std::filesystem::path& output : {command.json.value_or(""), command.junit})
+    for (const std::filesystem::path& output : {command.json.value_or(""), command.own<JunitCommand>().junit})
       if (std::error_code absent; is_regular_file(input, absent) && equivalent(input, output, absent))
         throw InputError(input.string(), "", "it is an input; choose another file for --json or --junit");
   // Typed as a flag, either option takes the next file for its value.
-  for (const std::filesystem::path& output : {command.json.value_or(""), command.junit}) {
+  for (const std::filesystem::path& output : {command.json.value_or(""), command.own<JunitCommand>().junit}) {
     if (std::error_code absent; !is_regular_file(output, absent) || output.native().starts_with("/dev/")) continue;
     const std::string_view input = name_as_input(output);
     if (!input.empty() && std::filesystem::file_size(output) > 0 && !file_mentions(output, "\"verdicts\"") &&
@@ -210,11 +216,13 @@ void check_words(const CLI::App& verb, const Command& command) {
     for (const std::filesystem::path& file : command.files)
       if (file.string().ends_with(".faults.json"))
         throw CLI::ValidationError(file.string(), "a finding never names a program to run; add --servers FILE");
-  if (command.files.empty() && !command.from.empty()) return;
-  if (command.files.empty() && command.resume)
+  if (command.files.empty() && !command.own<AttackCommand>().from.empty()) return;
+  if (command.files.empty() && command.own<AttackCommand>().resume)
     throw CLI::ValidationError("--resume", "a journal never names what to run; repeat the campaign's whole command");
   // The store of these two may be given by an option instead.
-  if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
+  if (command.files.empty() &&
+      (!command.own<ClusterCommand>().cluster.empty() || !command.own<StoreCommand>().judge.empty()))
+    return;
   const bool many = verb_row(verb.get_name()).has(VerbRow::kManyFiles);
   if (!command.files.empty() && (many || command.files.size() == 1)) return;
   std::vector<std::string> found;
@@ -226,28 +234,29 @@ void check_words(const CLI::App& verb, const Command& command) {
 
 void interpret_attack_words(const CLI::App& verb, ForeignCommand& foreign, Command& command) {
   const bool attacks = command.verb_has(VerbRow::kCampaign);
+  AttackCommand& given = command.own<AttackCommand>();
   if (attacks && verb.count("--time-limit") > 0) {
     if (!(foreign.time_limit > 0)) throw InputError("command line", "--time-limit", "expected a positive number");
-    command.time_limit = foreign.time_limit;
+    given.time_limit = foreign.time_limit;
   }
   if (attacks && !foreign.bin.empty()) {
     if (foreign.nemesis == std::vector<std::string>{"none"}) foreign.nemesis.clear();
     for (const std::string name : {"--workload", "--nemesis", "--node-count", "--rate"})
-      if (!command.from.empty() && verb.count(name) > 0)
+      if (!given.from.empty() && verb.count(name) > 0)
         complain("warning: " + name + " has no effect with --from, since the scenario states its own");
     for (const std::filesystem::path& word : command.files) warn_of_stray_word(word, verb);
     return;
   }
   if (attacks && verb.count("--servers") > 0) return;
-  command.nemesis = foreign.nemesis;
+  given.nemesis = foreign.nemesis;
   if (was_given(verb, "--node-count")) {
     if (std::ranges::count(command.settings, "n", path_of_setting) > 0)
       throw InputError("command line", "--node-count", "expected either this or --set n");
     command.settings.push_back(fmt::format("n={}", foreign.nodes));
   }
   if (command.source.extension() == ".hpp") command.source = (command.source / "..").lexically_normal();
-  if (takes_code_alone(verb) && command.files.empty() && command.from.empty() && command.cluster.empty() &&
-      command.store.judge.empty())
+  if (takes_code_alone(verb) && command.files.empty() && given.from.empty() &&
+      command.own<ClusterCommand>().cluster.empty() && command.own<StoreCommand>().judge.empty())
     command.files = {command.source};
 }
 

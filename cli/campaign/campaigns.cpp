@@ -18,6 +18,7 @@
 #include "support/document_file.hpp"
 #include "support/streams.hpp"
 #include "support/text_file.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/same_job.hpp"
 #include "verbs/command/settle.hpp"
 
@@ -96,20 +97,21 @@ driver::Journal as_found_in(const Command& command, driver::Journal journal) {
 
 CommandCampaigns::CommandCampaigns(Command command, const std::atomic<bool>& stop)
     : Campaigns(std::move(command), stop),
-      plan_{{}, command_.keep_going, {}, command_.max_memory_mib, &stop, ranks()},
+      plan_{{}, command_.own<AttackCommand>().keep_going, {}, command_.max_memory_mib, &stop, ranks()},
       is_first_(ranks() == nullptr || ranks()->rank() == 0) {
+  const AttackCommand& given = command_.own<AttackCommand>();
   on_all_ranks([&] {
-    if (!command_.known.empty())
-      plan_.known = driver::parse_known_findings(support::read_text_file(command_.known, 16), command_.known.string());
+    if (!given.known.empty())
+      plan_.known = driver::parse_known_findings(support::read_text_file(given.known, 16), given.known.string());
     if (!keeps_journal() || !lock_.emplace(command_.out).is_refused()) return true;
-    if (command_.resume) throw InputError(command_.out.string(), "", "cannot resume a campaign that is still running");
+    if (given.resume) throw InputError(command_.out.string(), "", "cannot resume a campaign that is still running");
     command_.out /= fmt::format("beside-{}", getpid());
     complain("warning: another campaign is using that folder, so this one writes to " + command_.out.string());
     return true;
   });
-  if (!command_.known.empty()) require_same_file("the known findings", command_.known);
-  must_clear_ = keeps_journal() && (!command_.resume || journals_in(command_.out).empty());
-  if (command_.resume && must_clear_ && !command_.quiet)
+  if (!given.known.empty()) require_same_file("the known findings", given.known);
+  must_clear_ = keeps_journal() && (!given.resume || journals_in(command_.out).empty());
+  if (given.resume && must_clear_ && !command_.quiet)
     complain(command_.out.string() + " has no campaign to resume, so a new one begins");
 }
 
@@ -118,7 +120,7 @@ std::filesystem::path CommandCampaigns::path_of(const std::string& journal) cons
 }
 
 std::optional<driver::Journal> CommandCampaigns::stored_journal(const std::string& name) const {
-  if (!command_.resume) return std::nullopt;
+  if (!command_.own<AttackCommand>().resume) return std::nullopt;
   const std::filesystem::path file = path_of(name);
   std::string text = on_all_ranks([&] {
     if (!is_first_ || !exists(file)) return std::string();
@@ -138,7 +140,8 @@ driver::Journal CommandCampaigns::open_journal(const driver::Budget& budget, Sub
   const std::optional<driver::Journal> stored = stored_journal(subject.journal);
   driver::Journal journal = stored.value_or(driver::Journal{});
   on_all_ranks([&] {
-    if (command_.resume && is_first_ && !stored && journals_.empty() && !journals_in(command_.out).empty())
+    if (command_.own<AttackCommand>().resume && is_first_ && !stored && journals_.empty() &&
+        !journals_in(command_.out).empty())
       throw InputError(command_.out.string(), "", "cannot resume its campaign, because only one of the two is a sweep");
     return true;
   });

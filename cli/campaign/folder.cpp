@@ -6,6 +6,7 @@
 
 #include "cli/report/campaign_page.hpp"
 #include "experiment/kept_files.hpp"
+#include "verbs/attack/attack_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -49,7 +50,7 @@ std::filesystem::path clear_earlier_campaign(const Command& command) {
   std::error_code ignored;
   std::erase_if(files, [&](const std::filesystem::path& file) {
     const auto is_it = [&](const std::filesystem::path& input) { return equivalent(file, input, ignored); };
-    return is_it(command.from) || std::ranges::any_of(command.files, is_it);
+    return is_it(command.own<AttackCommand>().from) || std::ranges::any_of(command.files, is_it);
   });
   const Paths journals = journals_in(command.out);
   if (journals.empty() && exists(command.out / "campaign.html", ignored))

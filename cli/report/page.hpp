@@ -20,6 +20,7 @@ inline constexpr const char* kResultsFolder = "results";
 
 struct ReportOptions {
   std::vector<std::string> notes;  // --note
+  bool run = false;                // --run
 };
 
 struct PageTrace {

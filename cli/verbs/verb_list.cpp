@@ -32,12 +32,8 @@ std::vector<std::pair<std::string, Cell>> row_of(const ProtocolSummary& entry, c
   if (proof) names.push_back(proof->file.filename().string());
   const Cell mapped = proof && is_users && refinement_of(entry.name) == nullptr ? of_automata : cell();
   if (proof && !proof->scope.empty()) names.back() += " (" + proof->scope + ")";
-  return {{"verify", cell()},
-          {"explore", {true, ""}},
-          {"simulate", {true, ""}},
-          {"attack", {true, ""}},
-          {"up", {true, ""}},
-          {"conform", mapped}};
+  return {{"verify", cell()},     {"explore", {true, ""}}, {"simulate", {true, ""}},
+          {"attack", {true, ""}}, {"up", {true, ""}},      {"conform", mapped}};
 }
 
 std::vector<std::pair<std::string, Cell>> row_of(const StudySummary& entry, const Command&) {
@@ -95,8 +91,8 @@ int list_kinds(const Command& command) {
 }  // namespace
 
 int run_list(const Command& command, const std::atomic<bool>& stop) {
-  if (command.kinds) return list_kinds(command);
-  if (command.kernels) return list_kernels(command, stop);
+  if (command.own<ListCommand>().kinds) return list_kinds(command);
+  if (command.own<ListCommand>().kernels) return list_kernels(command, stop);
   VerbResult result;
   result.verb = "list";
   std::string text = fmt::format("{:<22} {:<11}", "protocol", "family");

@@ -79,20 +79,21 @@ Page run_parts(const Command& command, const std::atomic<bool>& stop, VerbResult
 
 int run_report(const Command& command, const std::atomic<bool>& stop) {
   const std::filesystem::path folder = command.files.front();
-  const std::filesystem::path file = (command.out_given || command.run ? command.out : folder) / "index.html";
+  const ReportOptions& given = command.own<ReportOptions>();
+  const std::filesystem::path file = (command.out_given || given.run ? command.out : folder) / "index.html";
   VerbResult result = empty_result(command.verb, folder);
-  Page page = command.run ? run_parts(command, stop, result) : read_page(folder);
-  if (!command.run)
+  Page page = given.run ? run_parts(command, stop, result) : read_page(folder);
+  if (!given.run)
     for (auto* links : {&page.links, &page.findings})
       for (PageLink& link : *links) link.path = std::filesystem::proximate(folder / link.path, file.parent_path());
-  page.notes = command.own<ReportOptions>().notes;
+  page.notes = given.notes;
   add_viewers(command, folder, file.parent_path(), page);
   write_text(file, to_html(page));
   for (const PageLink& finding : page.findings)
     if (!command.quiet) say("finding: {}\n", printable(finding.text));
   result.metrics["findings"] = static_cast<double>(page.findings.size());
   if (!command.quiet) say("page: {}\n", file.string());
-  result.metrics["results"] = static_cast<double>(command.run ? page.links.size() : page.results.size());
+  result.metrics["results"] = static_cast<double>(given.run ? page.links.size() : page.results.size());
   result.metrics["traces"] = static_cast<double>(page.traces.size());
   store(result, command.out, command.json);
   return exit_status(result);

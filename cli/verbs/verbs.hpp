@@ -5,6 +5,11 @@
 
 namespace parley::cli {
 
+struct ListCommand {
+  bool kinds = false;
+  bool kernels = false;
+};
+
 int run_doctor(const Command& command);
 int run_keygen(const Command& command);
 int run_list(const Command& command, const std::atomic<bool>& stop);

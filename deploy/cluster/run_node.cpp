@@ -1,10 +1,12 @@
 // `node`: one process of a cluster.
+#include "deploy/cluster/run_node.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <utility>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/cluster_experiment.hpp"
-#include "deploy/cluster/run_node.hpp"
 #include "deploy/node/event_log.hpp"
 #include "deploy/node/link_shape.hpp"
 #include "deploy/node/node_options.hpp"
@@ -98,40 +100,41 @@ void await_own_name(const std::string& host, const NodeOptions& options) {
 }  // namespace
 
 int run_node(const Command& command, const std::atomic<bool>& stop) {
-  if (command.parent > 0) end_with_parent(command.parent);
-  const tcp::Cluster cluster = tcp::read_cluster(command.cluster.string());
-  if (command.id >= cluster.size())
+  const NodeCommand& given = command.own<NodeCommand>();
+  if (given.parent > 0) end_with_parent(given.parent);
+  const ClusterCommand& asked = command.own<ClusterCommand>();
+  const tcp::Cluster cluster = tcp::read_cluster(asked.cluster.string());
+  if (given.id >= cluster.size())
     throw InputError("--id", "", fmt::format("expected a process of {}, below {}", cluster.file, cluster.size()));
   NodeOptions options;
-  options.cluster = command.cluster;
-  options.id = command.id;
-  options.key =
-      command.key.empty() ? command.cluster.parent_path() / "keys" / fmt::format("{}.key", command.id) : command.key;
-  check_key(cluster, command.id, options.key);
+  options.cluster = asked.cluster;
+  options.id = given.id;
+  options.key = given.key.empty() ? asked.cluster.parent_path() / "keys" / fmt::format("{}.key", given.id) : given.key;
+  check_key(cluster, given.id, options.key);
   options.folder = command.out;
   options.json = command.json;
-  options.seconds = command.seconds;
+  options.seconds = asked.seconds;
   options.seed = command.seed.value_or(0);
   options.quiet = command.quiet;
-  options.trace = !command.no_trace;
-  options.status = command.status;
-  options.reports_start = command.parent > 0;
-  options.printed_outputs = command.printed_outputs;
-  options.log = command.log;
+  options.trace = !given.no_trace;
+  options.status = given.status;
+  options.reports_start = given.parent > 0;
+  options.printed_outputs = given.printed_outputs;
+  options.log = given.log;
   options.stop = &stop;
-  options.trace_mib = command.trace_mib;
-  for (const std::string& fault : command.disk_faults) options.disk_faults.push_back(parse_disk_fault(fault));
-  if (!command.metrics.empty()) options.metrics = tcp::parse_address(command.metrics, "--metrics", "");
+  options.trace_mib = given.trace_mib;
+  for (const std::string& fault : given.disk_faults) options.disk_faults.push_back(parse_disk_fault(fault));
+  if (!asked.metrics.empty()) options.metrics = tcp::parse_address(asked.metrics, "--metrics", "");
   return with_places_of_cluster(cluster, [&] {
     // A parent has made the folders itself, so it knows that they are new.
-    const bool is_guarded = command.parent == 0 && !is_client_of_unguarded_trace(cluster, options);
+    const bool is_guarded = given.parent == 0 && !is_client_of_unguarded_trace(cluster, options);
     const Experiment experiment = is_guarded ? guarded_experiment_of(cluster) : experiment_of(cluster);
     shape_links(cluster, experiment, options);
     std::filesystem::create_directories(options.folder);
     find_protocol(experiment);
     for (std::uint32_t id = options.id + 1; id < cluster.group_end(options.id); ++id)
       check_key(cluster, id, files_of_node(options, id).key);
-    if (command.parent == 0) tell_of_plans(experiment, options);
+    if (given.parent == 0) tell_of_plans(experiment, options);
     if (options.id < cluster.node_count) await_own_name(cluster.addresses[options.id].host, options);
     return run_loaded_node(experiment, options);
   });

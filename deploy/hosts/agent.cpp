@@ -14,6 +14,7 @@
 #include "deploy/fleet/requests.hpp"
 #include "deploy/hosts/driver.hpp"
 #include "deploy/hosts/verbs.hpp"
+#include "deploy/node/node_options.hpp"
 #include "deploy/simulated/costs.hpp"
 #include "experiment/interrupt.hpp"
 #include "modules/loaded.hpp"
@@ -240,7 +241,7 @@ class Agent {
 }  // namespace hosts
 
 int run_agent(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop) {
-  if (command.parent > 0) end_with_parent(command.parent);
+  if (command.own<NodeCommand>().parent > 0) end_with_parent(command.own<NodeCommand>().parent);
   if (!given.drive.empty()) return hosts::drive_load(given.drive, stop);
   if (isatty(STDIN_FILENO) != 0)
     throw InputError("command line", "agent", "expected to be started by up or load; see their option --hosts");

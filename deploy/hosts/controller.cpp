@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 #include <set>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/hosts/journal.hpp"
 #include "deploy/hosts/points.hpp"
@@ -356,7 +357,7 @@ VerbResult follow_on_hosts(const Command& command, const HostsCommand& given, co
   fleet.survey(finding.cluster.n);
   return hosts::follow_job(fleet,
                            {.point = &points.front(),
-                            .seconds = command.seconds,
+                            .seconds = command.own<ClusterCommand>().seconds,
                             .traces = false,
                             .seed = finding.trace.seed,
                             .folder = command.out / "up",

@@ -4,12 +4,14 @@
 #include <bit>
 #include <fmt/format.h>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/fleet/channel.hpp"
 #include "deploy/fleet/stored_result.hpp"
 #include "deploy/history/store_history.hpp"
 #include "deploy/node/process_groups.hpp"
 #include "deploy/store/load.hpp"
+#include "deploy/store/store_command.hpp"
 #include "net/store/load/load_signs.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
@@ -44,7 +46,7 @@ nlohmann::json session_traffic(const StoreCluster& cluster) {
 
 Command generator_command(const Place& order, std::uint32_t index, std::uint32_t generators) {
   Command command = load_command(read_load(order));
-  StoreCommand& store = command.store;
+  StoreCommand& store = command.own<StoreCommand>();
   store.rate /= generators;
   store.keys =
       first_of_generator(store.keys, index + 1, generators) - first_of_generator(store.keys, index, generators);
@@ -65,9 +67,9 @@ class Generator {
         folder_(std::filesystem::path(order.file()).parent_path()),
         command_(generator_command(order, index_, generators_)) {
     command_.out = folder_;
-    if (order.require("history").flag()) command_.store.history = folder_ / kLoadHistory;
+    if (order.require("history").flag()) command_.own<StoreCommand>().history = folder_ / kLoadHistory;
     if (const auto patience = order.find("patience")) patience_.emplace(patience->json().get<std::int64_t>());
-    command_.cluster = (index_ == 0 ? folder_ : folder_.parent_path()) / "cluster.json";
+    command_.own<ClusterCommand>().cluster = (index_ == 0 ? folder_ : folder_.parent_path()) / "cluster.json";
   }
 
   VerbResult run() {
@@ -103,14 +105,14 @@ class Generator {
  private:
   // A full disk must not cost the verdicts. The controller finds that the file is missing.
   void keep_history(const StoreHistory& history) const try {
-    if (!command_.store.history.empty()) write_history(history, command_.store.history);
+    if (!command_.own<StoreCommand>().history.empty()) write_history(history, command_.own<StoreCommand>().history);
   } catch (const EnvironmentError&) {
-    std::filesystem::remove(command_.store.history);
+    std::filesystem::remove(command_.own<StoreCommand>().history);
   }
 
   // A closed loop starts all sessions at once, so none of its requests shows the latency without a queue.
   void time_lone_request(store::SessionPool& pool) {
-    if (command_.store.rate > 0) return;
+    if (command_.own<StoreCommand>().rate > 0) return;
     const Clock::time_point sent = Clock::now();
     not_before_ = sent + std::chrono::seconds(5);
     pool.submit({store::Call::kGet, {"k", {}, {}}}, [this, sent](const store::Answer&) {
@@ -120,7 +122,8 @@ class Generator {
   }
 
   void begin(StoreCluster& cluster, store::Load& load, boost::asio::steady_timer& timer) {
-    if (Clock::now() < not_before_ || (generators_ > 1 && !exists(command_.cluster.parent_path() / kLoadBegins))) {
+    if (Clock::now() < not_before_ ||
+        (generators_ > 1 && !exists(command_.own<ClusterCommand>().cluster.parent_path() / kLoadBegins))) {
       timer.expires_after(std::chrono::milliseconds(2));
       return timer.async_wait([&](const boost::system::error_code& error) {
         if (!error) begin(cluster, load, timer);
@@ -136,15 +139,15 @@ class Generator {
   }
 
   VerbResult judge(StoreCluster& cluster, const store::LoadReport& report) {
-    command_.cluster.clear();  // the store is this run's own
+    command_.own<ClusterCommand>().cluster.clear();  // the store is this run's own
     VerbResult result;
     judge_load(command_, report, cluster.failure(), stop_, result);
     result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
     result.metrics["setup_cpu_seconds"] = setup_seconds_;
     const double first = std::chrono::duration<double>(begin_.value_or(tick_zero_) - tick_zero_).count();
-    const double warm_up = begin_ ? command_.store.warm_up : 0;
+    const double warm_up = begin_ ? command_.own<StoreCommand>().warm_up : 0;
     const auto from = static_cast<std::uint64_t>(warm_up * 1e9);
-    const bool has_spare_capacity = command_.store.rate > 0
+    const bool has_spare_capacity = command_.own<StoreCommand>().rate > 0
                                         ? store::lacks_sessions(report.history, from)
                                         : store::has_spare_capacity(report.history, from, lone_latency_);
     result.details = {{"timeline", load_timeline(report, first, warm_up + report.seconds)},
@@ -206,14 +209,15 @@ std::string generator_file(std::uint32_t index, const std::string& name) {
 Command load_command(const LoadSection& load) {
   Command command;
   command.verb = "load";
-  command.seconds = load.seconds;
-  if (load.sessions > 0) command.store.sessions = load.sessions;
-  command.store.rate = load.rate;
-  command.store.warm_up = load.warm_up;
-  command.store.mix = load.mix;
-  command.store.keys = load.keys;
-  command.store.skew = load.skew;
-  command.store.value_bytes = load.value_bytes;
+  command.own<ClusterCommand>().seconds = load.seconds;
+  StoreCommand& store = command.own<StoreCommand>();
+  if (load.sessions > 0) store.sessions = load.sessions;
+  store.rate = load.rate;
+  store.warm_up = load.warm_up;
+  store.mix = load.mix;
+  store.keys = load.keys;
+  store.skew = load.skew;
+  store.value_bytes = load.value_bytes;
   return command;
 }
 

@@ -99,7 +99,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
   VerbResult result = judge_run(experiment, find_protocol(experiment), run, std::move(merged),
                                 job.alone ? "store.trace.jsonl" : "up.trace.jsonl");
   if (!job.load) add_simulated_figures(experiment, run, cluster.distances(), stop, result);
-  const bool conforms = job.traces && !job.alone && (!job.load || command.store.traces);
+  const bool conforms = job.traces && !job.alone && (!job.load || command.own<StoreCommand>().traces);
   if (conforms && !result.traces.empty()) add_conformance(command, experiment, stop, result);
   if (result.details.contains("operations")) {
     details["operations"] = std::move(result.details["operations"]);

@@ -11,6 +11,7 @@
 #include "deploy/fleet/fleet.hpp"
 #include "deploy/hosts/verbs.hpp"
 #include "deploy/node/offer.hpp"
+#include "deploy/store/store_command.hpp"
 #include "experiment/readers/load_reader.hpp"
 
 namespace parley::cli::hosts {

@@ -6,17 +6,20 @@
 #include <fmt/ranges.h>
 #include <set>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/hosts/driver.hpp"
 #include "deploy/hosts/offered_load.hpp"
 #include "deploy/node/link_shape.hpp"
 #include "deploy/node/process_groups.hpp"
 #include "deploy/store/load.hpp"
 #include "deploy/store/store_batches.hpp"
+#include "deploy/store/store_command.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 #include "verbs/command/experiment_of_command.hpp"
 #include "verbs/sweep/quantas/quantas.hpp"
 #include "verbs/sweep/run_sweep.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -65,15 +68,15 @@ void check_generators(const Command& command, const Experiment& store) {
   const LoadSection load = read_load(store.place());
   if (load.generators == 1) return;
   const Place place = store.place().require("load").require("generators");
-  if (command.store.traces) place.fail("expected 1 with --traces, whose clients need one clock");
+  if (command.own<StoreCommand>().traces) place.fail("expected 1 with --traces, whose clients need one clock");
   if (load.generators > std::min(load.keys, store.parameters().json().value("clients", 1U)))
     place.fail("expected no more generators than sessions and keys");
 }
 
 // A prediction is calibrated with one number of sessions, so it does not have them `follow_rate`.
 void make_store(const Command& command, bool follow_rate, SweepPoint& point) {
-  StoreCommand store = load_command(read_load(point.experiment.place())).store;
-  store.traces = command.store.traces;
+  StoreCommand store = load_command(read_load(point.experiment.place())).own<StoreCommand>();
+  store.traces = command.own<StoreCommand>().traces;
   if (follow_rate) store = with_enough_sessions(point.experiment, store);
   point.experiment = with_equal_batches(as_store(point.experiment, store, chosen_parameters(command, point)));
   check_generators(command, point.experiment);
@@ -112,7 +115,7 @@ void check_point(const Command& command, const HostsCommand& given, SweepPoint& 
     return;
   }
   if (experiment.deploy.shape) check_shape(experiment);
-  if (!is_load || command.store.traces) find_models(experiment);
+  if (!is_load || command.own<StoreCommand>().traces) find_models(experiment);
   if (const std::string obstacle = is_local && !has_generators ? why_too_large(experiment, entry) : "";
       !obstacle.empty())
     throw InputError(experiment.file.string(), "/n", obstacle);
@@ -122,11 +125,12 @@ void refuse_options(const Command& command) {
   const auto refuse = [](bool is_given, const char* option) {
     if (is_given) throw InputError("command line", option, "expected a single run on this machine");
   };
-  refuse(command.ssh, "--ssh");
-  refuse(command.netns, "--netns");
-  refuse(!command.metrics.empty(), "--metrics");
-  refuse(!command.store.history.empty(), "--history");
-  refuse(command.store.first.has_value(), "--id");
+  const ClusterCommand& given = command.own<ClusterCommand>();
+  refuse(given.ssh, "--ssh");
+  refuse(given.netns, "--netns");
+  refuse(!given.metrics.empty(), "--metrics");
+  refuse(!command.own<StoreCommand>().history.empty(), "--history");
+  refuse(command.own<StoreCommand>().first.has_value(), "--id");
 }
 
 }  // namespace
@@ -139,8 +143,9 @@ Points read_points(const Command& command, const HostsCommand& given) {
   const nlohmann::json document = document_of(loaded);
   const bool is_load = command.verb_has(VerbRow::kOffersLoad);
   Points points{{}, !is_load && is_quantas(document)};
-  points.all = points.is_quantas ? plugin<QuantasReader>().read(document, file, QuantasMode::kConcrete) : parse_sweep(document, file);
-  select_points(command.only, points.all);
+  points.all = points.is_quantas ? plugin<QuantasReader>().read(document, file, QuantasMode::kConcrete)
+                                 : parse_sweep(document, file);
+  select_points(command.own<SweepCommand>().only, points.all);
   if (is_load) prepare_searches(given, points.all);
   points.plain = points.all;
   for (SweepPoint& point : points.all) {
@@ -177,10 +182,11 @@ Job make_job(const Command& command, const Points& points, const SweepPoint& poi
   if (command.verb_has(VerbRow::kOffersLoad)) job.load = read_load(experiment.place());
   if (job.load && !is_store(experiment)) job.offer = offer_of(experiment, job.seed);
   // A store has its history and the digests of its logs. Of any other protocol, only a trace can be checked.
-  job.traces = experiment.deploy.trace_mib > 0 && (!job.has_generators() || command.store.traces);
-  job.seconds = command.seconds;
+  job.traces = experiment.deploy.trace_mib > 0 && (!job.has_generators() || command.own<StoreCommand>().traces);
+  const ClusterCommand& given = command.own<ClusterCommand>();
+  job.seconds = given.seconds;
   if (points.is_quantas) job.length = point.length;
-  if (points.is_quantas && command.seconds > 0) job.length->seconds = std::min(command.seconds, point.length.seconds);
+  if (points.is_quantas && given.seconds > 0) job.length->seconds = std::min(given.seconds, point.length.seconds);
   return job;
 }
 

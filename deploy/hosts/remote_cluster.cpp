@@ -11,6 +11,7 @@
 #include "deploy/node/process_groups.hpp"
 #include "deploy/node/tick_zero.hpp"
 #include "deploy/store/load.hpp"
+#include "deploy/store/store_command.hpp"
 #include "support/privacy.hpp"
 
 namespace parley::cli::hosts {

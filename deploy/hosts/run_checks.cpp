@@ -8,6 +8,7 @@
 #include "experiment/evidence.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
+#include "verbs/conform/conform_command.hpp"
 #include "verbs/conform/conform_trace.hpp"
 #include "verbs/conform/own_automaton.hpp"
 #include "verbs/conform/proof.hpp"
@@ -30,7 +31,7 @@ void conform_to_file(Command command, const std::filesystem::path& file, const P
   VerbResult found;
   if (file.extension() == ".pyv") {
     if (refinement_of(entry.name) == nullptr) return add_not_applicable(property, "there is no mapping to it", result);
-    command.model = file;
+    command.own<ConformCommand>().model = file;
     found = conform_first_order(command, kept.trace, kept.name, stop);
   } else {
     const ThresholdAutomaton model = read_model_file(file);

@@ -7,6 +7,7 @@
 #include "deploy/hosts/points.hpp"
 #include "deploy/hosts/run_checks.hpp"
 #include "deploy/store/load.hpp"
+#include "deploy/store/store_command.hpp"
 #include "support/error.hpp"
 #include "support/privacy.hpp"
 
@@ -20,8 +21,8 @@ std::filesystem::path folder_of_single_run(const Command& command) {
 
 // Only an experiment from a pipe or a trace gets here with more than one run of a store.
 Points read_single_point(Command command, const HostsCommand& given) {
-  command.store.history.clear();
-  command.store.first.reset();
+  command.own<StoreCommand>().history.clear();
+  command.own<StoreCommand>().first.reset();
   Points points = read_points(command, given);
   const SweepPoint& point = points.all.front();
   const LoadSection load = read_load(point.experiment.place());
@@ -59,7 +60,7 @@ VerbResult measure_once(const VerbCall& call, const HostsCommand& given) {
   const hosts::Points points = hosts::read_single_point(command, given);
   hosts::Job job = hosts::make_job(command, points, points.all.front(), 0);
   job.folder = hosts::folder_of_single_run(command);
-  job.alone = command.store;
+  job.alone = command.own<StoreCommand>();
   const hosts::Bundle bundle = hosts::make_bundle(points.all, false);
   const PathLock lock = lock_folder(command.out);
   hosts::Fleet fleet(call.stop);
@@ -80,11 +81,11 @@ VerbResult measure_once(const VerbCall& call, const HostsCommand& given) {
 void deliver_history(const Command& command) {
   const std::filesystem::path fetched = hosts::folder_of_single_run(command) / hosts::kLoadHistory;
   std::ifstream in(fetched, std::ios::binary);
-  std::ofstream out = support::open_output(command.store.history);
+  std::ofstream out = support::open_output(command.own<StoreCommand>().history);
   if (in.peek() != std::ifstream::traits_type::eof()) out << in.rdbuf();
   const std::string why = in.is_open() ? "check that its disk has room" : "the load generator left no history";
   if (!in.is_open() || !out.flush())
-    throw EnvironmentError("cannot write " + command.store.history.string() + ": " + why);
+    throw EnvironmentError("cannot write " + command.own<StoreCommand>().history.string() + ": " + why);
   std::filesystem::remove(fetched);
 }
 

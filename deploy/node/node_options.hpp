@@ -30,6 +30,19 @@ namespace parley::cli {
 // Some 300,000 steps. Trace of one node, unless told otherwise.
 inline constexpr std::uint64_t kTraceMib = 32;
 
+// The options of `node`, besides those in ClusterCommand.
+struct NodeCommand {
+  std::uint32_t id = 0;
+  std::filesystem::path key;  // empty: keys/<id>.key beside the cluster file
+  int parent = 0;             // the process to end with, also for `agent`; 0: none
+  std::uint64_t trace_mib = kTraceMib;
+  std::vector<std::string> disk_faults;
+  bool no_trace = false;
+  bool status = false;
+  std::vector<std::string> printed_outputs;
+  LogSettings log;
+};
+
 struct NodeOptions {
   std::filesystem::path cluster;
   std::uint32_t id = 0;

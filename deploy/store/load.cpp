@@ -7,6 +7,7 @@
 #include <functional>
 #include <set>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/operation_times.hpp"
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/history/store_history.hpp"
@@ -60,7 +61,7 @@ PropertyVerdict judge_answers(const Command& command, const store::LoadReport& r
   if (report.unanswered == 0 && report.answered > 0) return verdict;
   verdict.verdict = Verdict::kUnknown;
   verdict.note = fmt::format("{} requests have no answer, {} have one", report.unanswered, report.answered);
-  if (report.answered == 0 && !command.cluster.empty())
+  if (report.answered == 0 && !command.own<ClusterCommand>().cluster.empty())
     verdict.note += "; check that a quorum of the servers runs with this cluster file";
   return verdict;
 }
@@ -105,7 +106,7 @@ void judge(const Command& command, const history::KvHistory& operations, const s
   const auto begin = std::chrono::steady_clock::now();
   const history::CheckOptions options{std::nullopt, {.must_stop = patience(stop)}};
   std::vector<history::KeyOperations> keys = history::split_by_key(operations);
-  const bool is_shared = !command.cluster.empty() && command.store.judge.empty();
+  const bool is_shared = !command.own<ClusterCommand>().cluster.empty() && command.own<StoreCommand>().judge.empty();
   const std::size_t foreign = is_shared ? std::erase_if(keys, shows_other_writers) : 0;
   const history::KvVerdict found = history::check_keys(std::move(keys), options);
   PropertyVerdict verdict = linearizability_verdict(found, options);
@@ -141,12 +142,13 @@ store::Mix read_mix(const StoreCommand& command) {
 
 store::LoadOptions load_options(const Command& command, const StoreCluster& cluster, std::size_t sessions) {
   store::LoadOptions options;
-  options.mix = read_mix(command.store);
-  options.rate = command.store.rate;
+  options.mix = read_mix(command.own<StoreCommand>());
+  options.rate = command.own<StoreCommand>().rate;
   options.askers = static_cast<std::uint32_t>(sessions);
   options.max_in_flight = sessions;
-  options.warm_up = std::chrono::duration<double>(command.store.warm_up);
-  options.length = std::chrono::duration<double>(command.seconds > 0 ? command.seconds : 10);
+  options.warm_up = std::chrono::duration<double>(command.own<StoreCommand>().warm_up);
+  const double seconds = command.own<ClusterCommand>().seconds;
+  options.length = std::chrono::duration<double>(seconds > 0 ? seconds : 10);
   options.seed = command.seed.value_or(cluster.experiment().seed.value_or(1));
   options.run = fmt::format("-{:08x}", static_cast<std::uint32_t>(tcp::random_seed()));
   if (options.mix.value_bytes > cluster.text_bytes())
@@ -163,7 +165,7 @@ std::chrono::seconds opening_patience(std::size_t sessions, bool awaits_election
 void add_answers(const Command& command, const store::LoadReport& report, VerbResult& result) {
   result.seconds = report.seconds;
   result.verdicts.push_back(judge_answers(command, report));
-  add_metrics(command.store, report, result);
+  add_metrics(command.own<StoreCommand>(), report, result);
 }
 
 void judge_load(const Command& command, const store::LoadReport& report, const std::string& failure,
@@ -171,7 +173,7 @@ void judge_load(const Command& command, const store::LoadReport& report, const s
   add_answers(command, report, result);
   if (!failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, failure});
   // A store that was started here is empty. Without a real answer, the operations that say so would pass for a test.
-  const bool adds_start = command.cluster.empty() && report.answered > 0;
+  const bool adds_start = command.own<ClusterCommand>().cluster.empty() && report.answered > 0;
   judge(command, to_kv_history(adds_start ? with_empty_start(report.history) : report.history), stop, result);
 }
 
@@ -188,7 +190,7 @@ nlohmann::json describe_load(const store::LoadReport& report, double begin, doub
 
 VerbResult judge_recorded_load(const Command& command, const std::optional<history::HistoryFile>& file,
                                const std::atomic<bool>& stop) {
-  VerbResult result = empty_result(command.verb, command.store.judge);
+  VerbResult result = empty_result(command.verb, command.own<StoreCommand>().judge);
   if (file) {
     result.metrics["operations"] = static_cast<double>(file->operations.size());
     if (file->other_lines > 0) result.metrics["ignored_lines"] = static_cast<double>(file->other_lines);
@@ -200,7 +202,7 @@ VerbResult judge_recorded_load(const Command& command, const std::optional<histo
 }
 
 MeasuredLoad load_running_store(const Command& command, const std::atomic<bool>& stop) {
-  static_cast<void>(read_mix(command.store));  // before a key is locked
+  static_cast<void>(read_mix(command.own<StoreCommand>()));  // before a key is locked
   StoreCluster cluster(command, stop);
   store::Load load(cluster.io(), load_options(command, cluster, cluster.pool().size()),
                    [&pool = cluster.pool()](store::Request request, auto done) {
@@ -219,7 +221,7 @@ MeasuredLoad load_running_store(const Command& command, const std::atomic<bool>&
   judge_load(command, report, cluster.failure(), stop, result);
   result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
   cluster.report_unreachable(result);
-  result.details["operations"] = describe_load(report, 0, command.store.warm_up);
+  result.details["operations"] = describe_load(report, 0, command.own<StoreCommand>().warm_up);
   report_stall(result.details["operations"], cluster.experiment(), {}, result);
   add_scope({{}, {}, {{"replicas", "only the answers to this run's requests; the replicas were not compared"}}},
             result);

@@ -5,6 +5,7 @@
 
 #include "checker/history/files/history_file.hpp"
 #include "deploy/store/store_cluster.hpp"
+#include "deploy/store/store_command.hpp"
 #include "net/store/load/load.hpp"
 
 namespace parley::cli {

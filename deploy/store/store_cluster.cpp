@@ -8,6 +8,7 @@
 
 #include <boost/asio/post.hpp>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/cluster_experiment.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/cluster/judge.hpp"
@@ -16,6 +17,7 @@
 #include "deploy/node/link_shape.hpp"
 #include "deploy/node/node_options.hpp"
 #include "deploy/runtime/start_up.hpp"
+#include "deploy/store/store_command.hpp"
 #include "modules/loaded.hpp"
 #include "modules/parameters_in_effect.hpp"
 #include "net/store/gateway/fenced_session.hpp"
@@ -89,17 +91,18 @@ MemoryFolder::~MemoryFolder() {
 
 StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient)
     : stop_(stop),
-      is_gateway_(!command.http.empty() || !command.lines.empty()),
-      traces_(command.store.traces),
+      is_gateway_(!command.own<GatewayCommand>().http.empty() || !command.own<GatewayCommand>().lines.empty()),
+      traces_(command.own<StoreCommand>().traces),
       is_transient_(is_transient) {
-  if (!command.cluster.empty() && !command.files.empty())
+  const ClusterCommand& given = command.own<ClusterCommand>();
+  if (!given.cluster.empty() && !command.files.empty())
     throw InputError("command line", "--cluster", "expected an experiment or --cluster, not both");
-  if (command.cluster.empty()) {
+  if (given.cluster.empty()) {
     start_cluster(command);
     open_sessions(command);
     return;
   }
-  cluster_ = tcp::read_cluster(command.cluster.string());
+  cluster_ = tcp::read_cluster(given.cluster.string());
   with_places_of_cluster(cluster_, [&] {
     use_cluster(command);
     open_sessions(command);
@@ -117,7 +120,7 @@ void StoreCluster::use_cluster(const Command& command) {
 }
 
 void StoreCluster::start_cluster(const Command& command) {
-  experiment_ = as_store(experiment_of(command), command.store, command.settings);
+  experiment_ = as_store(experiment_of(command), command.own<StoreCommand>(), command.settings);
   const ProtocolEntry& entry = find_protocol(*experiment_);
   folder_ = command.out / command.verb;
   const bool reopens = is_gateway_ && holds_store(folder_);
@@ -146,8 +149,9 @@ void StoreCluster::start_cluster(const Command& command) {
 void StoreCluster::open_sessions(const Command& command) {
   const auto servers = static_cast<std::uint32_t>(cluster_.node_count);
   const auto size = static_cast<std::uint32_t>(cluster_.size());
-  const std::uint32_t first = command.store.first.value_or(servers);
-  const std::uint32_t count = command.store.sessions.value_or(size > first ? size - first : 0);
+  const StoreCommand& given = command.own<StoreCommand>();
+  const std::uint32_t first = given.first.value_or(servers);
+  const std::uint32_t count = given.sessions.value_or(size > first ? size - first : 0);
   if (first < servers || count == 0 || count > size - std::min(first, size))
     throw InputError(cluster_.file, "/clients",
                      fmt::format("expected clients from process {} on, {} of them; there are processes {} to {}", first,
@@ -159,7 +163,7 @@ void StoreCluster::open_sessions(const Command& command) {
     pool_.require_all();
   }
   // A closed loop states its own limit.
-  if (is_gateway_ || command.store.rate > 0) pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
+  if (is_gateway_ || given.rate > 0) pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
   const auto shared_cluster = std::make_shared<const tcp::Cluster>(cluster_);
   for (std::uint32_t id = first; id < first + count; ++id) {
     NodeOptions options;

@@ -14,6 +14,7 @@
 
 #include "deploy/cluster/local_cluster.hpp"
 #include "deploy/store/known_loss.hpp"
+#include "deploy/store/store_command.hpp"
 #include "net/store/gateway/session_pool.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/shared_transport.hpp"

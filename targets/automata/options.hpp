@@ -5,6 +5,11 @@
 
 namespace parley::cli {
 
+struct SynthesizeCommand {
+  std::vector<std::string> ranges;
+  std::vector<std::string> thresholds;
+};
+
 extern const TargetType kAutomatonTarget;
 
 // The entry point. Throws InputError.

@@ -1,9 +1,10 @@
 // `verify`: each specification is told as soon as it is decided.
+#include "checker/smt/verify.hpp"
+
 #include <chrono>
 #include <fmt/format.h>
 #include <optional>
 
-#include "checker/smt/verify.hpp"
 #include "experiment/interrupt.hpp"
 #include "support/error.hpp"
 #include "targets/automata/options.hpp"
@@ -11,6 +12,7 @@
 #include "targets/core/stop_guard.hpp"
 #include "targets/first_order/options.hpp"
 #include "targets/specs/options.hpp"
+#include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
@@ -19,14 +21,15 @@ namespace {
 
 VerifyOptions options_of(const Command& command) {
   VerifyOptions options;
-  options.specs = command.specs;
+  const VerifyCommand& given = command.own<VerifyCommand>();
+  options.specs = given.specs;
   if (!command.engine.empty()) options.engine = command.engine;
   if (command.timeout_seconds > 0) {
     options.timeout_seconds = command.timeout_seconds;
     options.end = deadline_after(command.timeout_seconds);
   }
   options.threads = command.threads;
-  if (!command.resilience.empty()) options.resilience = command.resilience;
+  if (!given.resilience.empty()) options.resilience = given.resilience;
   return options;
 }
 
@@ -45,8 +48,7 @@ std::vector<ModelResult> read_automata(const Command& command, const VerifyOptio
   if (!error.place().starts_with("line ")) throw;
   throw InputError(error.file(), error.place(),
                    error.expectation() + "; only a subset of TLA+ is proved for every size. To check a finite " +
-                       "instance, give a .cfg file or --inv. " +
-                       "To check runs against it, use conform --tla");
+                       "instance, give a .cfg file or --inv. " + "To check runs against it, use conform --tla");
 }
 
 // One unknown verdict for each specification to check, in the order of the results.
@@ -72,8 +74,9 @@ VerbOutcome verify_automata(const VerbCall& call) {
   const StopRelay relay(call.stop);
   VerifyOptions options = options_of(command);
   options.stop = relay.token();
-  VerifyExtras extras{.vacuity = command.vacuity, .tightest = command.tightest};
-  if (!command.certificate.empty()) extras.certificate = command.certificate;
+  const VerifyCommand& given = command.own<VerifyCommand>();
+  VerifyExtras extras{.vacuity = given.vacuity, .tightest = given.tightest};
+  if (!given.certificate.empty()) extras.certificate = given.certificate;
   StopGuard guard(command, call.listener, "verify", "all_specifications", options.stop);
   std::vector<ModelResult> models = read_automata(command, options);
   if (models.empty()) {

@@ -1,12 +1,14 @@
 #include "targets/first_order/options.hpp"
 
 #include "targets/core/option_checks.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 namespace {
 
 void declare_first_order_options(CLI::App& app, Command& command) {
-  app.get_subcommand("verify")->add_flag("--infer", command.infer, "search for the missing invariants of a .pyv model");
+  app.get_subcommand("verify")->add_flag("--infer", command.own<VerifyCommand>().infer,
+                                         "search for the missing invariants of a .pyv model");
 }
 
 }  // namespace
@@ -30,12 +32,13 @@ bool names_first_order_models(const Command& command) {
   const auto refuse = [&](bool given, const char* option) {
     if (given) throw InputError(option, "", pyv ? "applies only to threshold automata" : "applies only to .pyv models");
   };
-  refuse(!pyv && command.infer, "--infer");
-  refuse(!pyv && command.depth.has_value(), "--depth");
-  refuse(pyv && !command.resilience.empty(), "--resilience");
-  refuse(pyv && command.tightest, "--tightest");
+  const VerifyCommand& asked = command.own<VerifyCommand>();
+  refuse(!pyv && asked.infer, "--infer");
+  refuse(!pyv && asked.depth.has_value(), "--depth");
+  refuse(pyv && !asked.resilience.empty(), "--resilience");
+  refuse(pyv && asked.tightest, "--tightest");
   refuse(pyv && !command.engine.empty() && command.engine != "auto", "--engine");
-  if (pyv && command.certificate.extension() == ".smt2")
+  if (pyv && asked.certificate.extension() == ".smt2")
     throw InputError("--certificate", "", "expected a folder, because a .pyv model has many queries");
   return pyv;
 }

@@ -14,6 +14,7 @@
 #include "support/streams.hpp"
 #include "targets/first_order/first_order_run.hpp"
 #include "targets/first_order/options.hpp"
+#include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
@@ -38,7 +39,7 @@ std::vector<PyvFile> read_pyv_files(const Command& command) {
     file.model = first_order::read_pyv(file.text, file.path);
     const std::vector<std::string> names = first_order::property_names(file.model);
     if (names.empty()) throw InputError(file.path, "", "expected a safety, invariant, theorem or trace, found none");
-    for (const std::string& spec : command.specs)
+    for (const std::string& spec : command.own<VerifyCommand>().specs)
       if (std::ranges::count(names, spec) == 0)
         throw InputError(file.path, "", fmt::format("expected a property such as '{}', found '{}'", names[0], spec));
     files.push_back(std::move(file));
@@ -51,11 +52,13 @@ class PyvVerification {
   explicit PyvVerification(const VerbCall& call) : command_(call.command), listener_(call.listener) {}
 
   void verify(PyvFile& file, double seconds, const std::stop_token& stop) {
-    first_order::Options options{{deadline_after(seconds), stop, command_.threads, result_.seed}, command_.specs};
-    options.depth = command_.depth.value_or(options.depth);
-    options.certificates = !command_.certificate.empty();
-    if (command_.vacuity) options.vacuity_seconds = seconds;
-    if (command_.infer) infer(file, {deadline_after(kInferenceShare * seconds), stop, 1, result_.seed});
+    first_order::Options options{{deadline_after(seconds), stop, command_.threads, result_.seed},
+                                 command_.own<VerifyCommand>().specs};
+    options.depth = command_.own<VerifyCommand>().depth.value_or(options.depth);
+    options.certificates = !command_.own<VerifyCommand>().certificate.empty();
+    if (command_.own<VerifyCommand>().vacuity) options.vacuity_seconds = seconds;
+    if (command_.own<VerifyCommand>().infer)
+      infer(file, {deadline_after(kInferenceShare * seconds), stop, 1, result_.seed});
     const first_order::Report report = first_order::verify(file.model, options);
     for (const std::string& warning : report.warnings) {
       complain(fmt::format("warning: {}: {}", file.path, warning));
@@ -63,10 +66,10 @@ class PyvVerification {
     }
     for (const first_order::Finding& finding : report.findings) add(file, finding);
     for (const first_order::Certificate& proof : report.certificates)
-      write(command_.certificate / fmt::format("{}-{}.smt2", file.label, proof.name), proof.smt2);
+      write(command_.own<VerifyCommand>().certificate / fmt::format("{}-{}.smt2", file.label, proof.name), proof.smt2);
     if (options.certificates)
-      listener_.tell(
-          fmt::format("certificates: {} in {}\n", report.certificates.size(), command_.certificate.string()));
+      listener_.tell(fmt::format("certificates: {} in {}\n", report.certificates.size(),
+                                 command_.own<VerifyCommand>().certificate.string()));
   }
 
   VerbOutcome conclude(double seconds) {

@@ -10,6 +10,7 @@
 #include "targets/foreign/real_time/verdicts.hpp"
 #include "verbs/driver/driver.hpp"
 #include "verbs/replay/read_traces.hpp"
+#include "verbs/test/test_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -49,7 +50,7 @@ std::vector<std::filesystem::path> take_real_time_traces(std::vector<std::filesy
 VerbResult test_real_time_traces(const Command& command, const std::vector<std::filesystem::path>& traces,
                                  const foreign::Program& program, const std::atomic<bool>& stop) {
   constexpr std::uint64_t kReruns = 3;
-  if (command.strict || !command.settings.empty())
+  if (command.own<TestCommand>().strict || !command.settings.empty())
     throw InputError(traces.front().string(), "",
                      "expected no --strict or --set: a run in real time has no fixed steps");
   driver::Plan plan{.budget = {command.runs, command.effort}, .stop = &stop};

@@ -16,8 +16,10 @@
 #include "targets/foreign/virtual_time/campaign.hpp"
 #include "targets/protocol/scenarios/verbs.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/settle.hpp"
 #include "verbs/replay/read_traces.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -188,7 +190,7 @@ std::optional<VerbResult> attack_by_the_clock(Campaigns& campaigns, const Experi
                                 options.effort};
     VerbResult result = campaigns.run(runs.beginning_with(options.seed), budget, subject_of(experiment));
     runs.conclude(result);
-    if (campaigns.command().keep_going && !options.runs && !options.effort)
+    if (campaigns.command().own<AttackCommand>().keep_going && !options.runs && !options.effort)
       result.lines.emplace_back("--keep-going needs --budget or --effort in real time, where the default is one run");
     return result;
   } catch (const foreign::WantsExtension&) {
@@ -204,7 +206,7 @@ VerbOutcome attack_program(const VerbCall& call) {
   for (const std::string& setting : command.settings)
     if (!setting.starts_with("attack/max_steps=") && !setting.starts_with("attack/crashes="))
       throw InputError("--set", setting, "expected attack/max_steps or attack/crashes with --bin");
-  if (command.conform)
+  if (command.own<AttackCommand>().conform)
     throw InputError("command line", "--bin", "expected no --conform, which reads the states of C++ code");
   command.files = {given.bin};
   command.program = program_words(given);
@@ -228,7 +230,7 @@ VerbOutcome attack_program(const VerbCall& call) {
     };
     result = campaigns.run(driver::search_route(experiment, options, attack),
                            driver::search_budget(experiment, options), subject_of(first));
-    if (command.time_limit && (options.runs || options.effort))
+    if (command.own<AttackCommand>().time_limit && (options.runs || options.effort))
       add_ignored_setting("in virtual time, --budget and --effort replace --time-limit", *result);
     if (given.log_sends || given.log_receipts)
       add_ignored_setting("--log-net-send and --log-net-recv apply only in real time", *result);
@@ -246,7 +248,7 @@ VerbOutcome attack_program(const VerbCall& call) {
 }
 
 VerbOutcome attack_nodes(const VerbCall& call) {
-  if (call.command.from.empty()) {
+  if (call.command.own<AttackCommand>().from.empty()) {
     foreign::register_protocol();
     return attack_program(call);
   }
@@ -327,7 +329,7 @@ Target open_nodes(Command command) {
     throw InputError("command line", "--bin",
                      "expected one process, not several MPI ranks, which would share the nodes' logs; give each job "
                      "its own --seed and --out");
-  if (!command.only.empty()) throw InputError("command line", "--bin", "expected no --only");
+  if (!command.own<SweepCommand>().only.empty()) throw InputError("command line", "--bin", "expected no --only");
   command.program = program_words(command.own<ForeignCommand>());
   return {std::move(command), kVerbs};
 }

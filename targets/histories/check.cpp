@@ -22,6 +22,7 @@
 #include "support/streams.hpp"
 #include "support/text_file.hpp"
 #include "targets/histories/anomaly_page.hpp"
+#include "targets/histories/options.hpp"
 
 namespace parley::cli {
 namespace {
@@ -69,8 +70,8 @@ class HistoryChecks {
     for (const std::string& name : isolation_.models)
       if (txn::find_model(name) == nullptr)
         throw InputError("command line", "--consistency-models", txn::check_model_name(name));
-    options_.initial = command_.initial;
-    if (command_.initial == "any") options_.initial.reset();
+    options_.initial = command_.own<CheckCommand>().initial;
+    if (command_.own<CheckCommand>().initial == "any") options_.initial.reset();
     if (command_.max_memory_mib) options_.limits.max_bytes = *command_.max_memory_mib << 20;
     options_.limits.must_stop = [&stop = stop_] { return stop.load(); };
   }
@@ -113,7 +114,7 @@ class HistoryChecks {
 
   void check_content(const std::filesystem::path& path, const kafka::HistoryFile& file) {
     refuse_isolation_options(path);
-    if (!command_.initial.empty())
+    if (!command_.own<CheckCommand>().initial.empty())
       throw InputError(path.string(), "", "expected registers with --initial; logs start empty");
     std::string details = summarize({{"operations", file.operations},
                                      {"nemesis_events", file.nemesis_events},
@@ -124,7 +125,7 @@ class HistoryChecks {
 
   void check_content(const std::filesystem::path& path, const objects::HistoryFile& file) {
     refuse_isolation_options(path);
-    if (!command_.initial.empty())
+    if (!command_.own<CheckCommand>().initial.empty())
       throw InputError(path.string(), "", "expected registers with --initial; a set starts empty, and a lock free");
     std::string details = summarize({{"operations", file.operations.size()},
                                      {"nemesis_events", file.nemesis_events},
@@ -135,7 +136,7 @@ class HistoryChecks {
 
   void check_content(const std::filesystem::path& path, const history::HistoryFile& file) {
     refuse_isolation_options(path);
-    if (options_.initial) options_.initial = as_in_history(command_.initial, file.operations);
+    if (options_.initial) options_.initial = as_in_history(command_.own<CheckCommand>().initial, file.operations);
     const history::KvVerdict found = history::check_keys(history::split_by_key(file.operations), options_);
     PropertyVerdict verdict = linearizability_verdict(found, options_);
     const auto count = [&](history::Outcome outcome) {
@@ -153,9 +154,9 @@ class HistoryChecks {
 
   void check_content(const std::filesystem::path& path, const txn::HistoryFile& file) {
     const txn::History& recorded = file.history;
-    if (recorded.has_lists && !command_.initial.empty())
+    if (recorded.has_lists && !command_.own<CheckCommand>().initial.empty())
       throw InputError(path.string(), "", "expected registers with --initial; lists start empty");
-    txn::Options options{command_.initial, isolation_.ignores_unwritten_reads};
+    txn::Options options{command_.own<CheckCommand>().initial, isolation_.ignores_unwritten_reads};
     if (!options_.initial) options.initial.reset();
     options.stop = &stop_;
     const auto count = [&](txn::Status status) {

@@ -15,7 +15,8 @@ void declare_history_options(CLI::App& app, Command& command) {
 const TargetType kHistoryTarget{"a history", open_in_plugin<HistoriesPlugin>, declare_history_options};
 
 void add_check_options(CLI::App& verb, Command& command) {
-  verb.add_option("--initial", command.initial, "the value that every key starts with, or any (default: empty)");
+  verb.add_option("--initial", command.own<CheckCommand>().initial,
+                  "the value that every key starts with, or any (default: empty)");
   verb.add_option("--max-memory", command.max_memory_mib, "limit the search of one key to N MiB (default: 1024)")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 24));
 }

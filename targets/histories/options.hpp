@@ -8,6 +8,10 @@
 
 namespace parley::cli {
 
+struct CheckCommand {
+  std::string initial;  // the value that keys start with, or "any"
+};
+
 // `check` and `attack --bin` share these.
 struct IsolationOptions {
   std::vector<std::string> models;  // empty: the default

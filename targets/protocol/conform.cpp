@@ -4,6 +4,7 @@
 #include "modules/module.hpp"
 #include "targets/first_order/options.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/conform/conform_command.hpp"
 #include "verbs/conform/conform_trace.hpp"
 #include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/conform/model_standing.hpp"
@@ -41,17 +42,19 @@ VerbResult conform_to_automaton(const Command& command, const world::Trace& trac
 
 // Unlike tour, which has steps for them, the verb also checks the run's properties and verifies the model.
 VerbResult conform_and_prove(const Command& command, const world::Trace& trace, const std::atomic<bool>& stop) {
-  if (!command.model.empty() && !is_first_order_model(command.model))
-    return conform_to_automaton(command, trace, command.model, stop);
+  const ConformCommand& given = command.own<ConformCommand>();
+  if (!given.model.empty() && !is_first_order_model(given.model))
+    return conform_to_automaton(command, trace, given.model, stop);
   const Experiment experiment = experiment_of(trace, command.files.front().string());
   const ProtocolEntry& entry = find_protocol(experiment);
-  if (command.model.empty() &&
+  if (given.model.empty() &&
       (refinement_of(entry.name) == nullptr || (entry.project != nullptr && !proof_of(entry.name, command.source))))
     return conform_to_automaton(command, trace, own_automaton(entry, command.source), stop);
   check_processes(trace, experiment, entry);
-  MappedModel mapped = read_mapped_model(entry.name, command.model, command.source);
+  MappedModel mapped = read_mapped_model(entry.name, given.model, command.source);
   const ModelStanding standing = plugin<FirstOrderEngines>().standing(mapped.model, command.threads, stop);
-  return with_monitor_and_proof(plugin<FirstOrderEngines>().check_trace(experiment, trace, mapped, &stop), trace, standing, stop);
+  return with_monitor_and_proof(plugin<FirstOrderEngines>().check_trace(experiment, trace, mapped, &stop), trace,
+                                standing, stop);
 }
 
 }  // namespace

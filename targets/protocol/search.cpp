@@ -13,11 +13,14 @@
 #include "targets/protocol/scenarios/verbs.hpp"
 #include "targets/protocol/verbs.hpp"
 #include "targets/studies/run_study.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/attack/findings.hpp"
 #include "verbs/command/instances.hpp"
 #include "verbs/command/same_job.hpp"
+#include "verbs/conform/conform_command.hpp"
 #include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/conform/model_standing.hpp"
+#include "verbs/core/explore_command.hpp"
 #include "verbs/core/hosted.hpp"
 #include "verbs/explore/faulty_sets.hpp"
 #include "verbs/explore/plain/explore_plain.hpp"
@@ -40,8 +43,8 @@ VerbOutcome with_file_in_refusals(const std::filesystem::path& file, Run run) {
 }
 
 OneAttack attack_against_model(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop) {
-  const auto mapped = std::make_shared<MappedModel>(
-      on_all_ranks([&] { return read_mapped_model(experiment.protocol, command.model, command.source); }));
+  const auto mapped = std::make_shared<MappedModel>(on_all_ranks(
+      [&] { return read_mapped_model(experiment.protocol, command.own<ConformCommand>().model, command.source); }));
   require_same_file("the model", mapped->model.file);
   const ModelStanding standing = plugin<FirstOrderEngines>().standing(mapped->model, command.threads, stop);
   return [mapped, standing](const Experiment& asked, const VerbOptions& options) {
@@ -61,7 +64,7 @@ VerbResult attack_points(const VerbCall& call, const std::vector<SweepPoint>& po
   for (const SweepPoint& point : points) {
     VerbOptions options = verb_options(command, point.experiment, stop);
     // Else the first uses up --timeout.
-    if (!options.runs && !options.effort && !command.time_limit) options.effort = kDefaultEffort;
+    if (!options.runs && !options.effort && !command.own<AttackCommand>().time_limit) options.effort = kDefaultEffort;
     require_same_job(point.experiment, true);
     const std::string tag = "-point" + std::to_string(results.size() + 1);
     seconds += results.emplace_back(attack_instance(campaigns, point.experiment, options, tag)).seconds;
@@ -76,9 +79,12 @@ VerbResult attack_points(const VerbCall& call, const std::vector<SweepPoint>& po
 }
 
 void refuse_campaign_options(const Command& command) {
-  for (const auto& [option, is_given] : {std::pair{"--conform", command.conform}, {"--keep-going", command.keep_going},
-                                         {"--resume", command.resume}, {"--known", !command.known.empty()},
-                                         {"--time-limit", command.time_limit.has_value()}})
+  const AttackCommand& given = command.own<AttackCommand>();
+  for (const auto& [option, is_given] : {std::pair{"--conform", given.conform},
+                                         {"--keep-going", given.keep_going},
+                                         {"--resume", given.resume},
+                                         {"--known", !given.known.empty()},
+                                         {"--time-limit", given.time_limit.has_value()}})
     if (is_given) throw InputError(option, "", "expected a protocol, found a study");
 }
 
@@ -110,27 +116,29 @@ VerbOutcome explore_instance(const VerbCall& call) {
 VerbResult attack_instance(Campaigns& campaigns, const Experiment& experiment, const VerbOptions& options,
                            const std::string& tag) {
   const Command& command = campaigns.command();
+  const AttackCommand& given = command.own<AttackCommand>();
   driver::Route route = driver::search_route(
       experiment, options,
-      command.conform ? attack_against_model(command, experiment, *options.stop) : find_protocol(experiment).attack);
+      given.conform ? attack_against_model(command, experiment, *options.stop) : find_protocol(experiment).attack);
   route.prefix += tag;
   Campaigns::Subject subject{experiment.file.filename(), {}, "campaign" + tag};
   if (campaigns.are_recorded()) subject.digests = digests_of_job(experiment);
-  subject.digests["the choice of --conform or --from"] = command.conform ? "model " + command.model.string() : "";
+  const ConformCommand& asked = command.own<ConformCommand>();
+  subject.digests["the choice of --conform or --from"] = given.conform ? "model " + asked.model.string() : "";
   if (campaigns.are_recorded()) subject.surroundings[kLibrariesDigest] = libraries_of_protocol(experiment.protocol);
-  if (command.conform && is_regular_file(command.model))
-    subject.surroundings["the model"] = digest_of_file(command.model);
+  if (given.conform && is_regular_file(asked.model)) subject.surroundings["the model"] = digest_of_file(asked.model);
   probe_of(experiment.protocol);  // building it is no part of the budget
-  VerbResult result = campaigns.run(route, driver::search_budget(experiment, options, command.time_limit), subject);
+  VerbResult result = campaigns.run(route, driver::search_budget(experiment, options, given.time_limit), subject);
   result.file = experiment.file.string();
   result.seed = options.seed;
   return result;
 }
 
 VerbOutcome explore_protocol(const VerbCall& call) {
-  if (call.command.serve && ranks() != nullptr)
+  if (call.command.own<ExploreCommand>().serve && ranks() != nullptr)
     throw InputError("command line", "--serve", "expected one process; --serve does not support MPI ranks");
-  if (call.command.serve) return with_file_in_refusals(call.command.files.front(), [&] { return plugin<WalkPlugin>().of_file(call); });
+  if (call.command.own<ExploreCommand>().serve)
+    return with_file_in_refusals(call.command.files.front(), [&] { return plugin<WalkPlugin>().of_file(call); });
   VerbOutcome outcome = explore_instance(call);
   if (ranks() != nullptr)  // all end with the status of the rank that speaks
     outcome.finally = [](int status) { return std::stoi(ranks()->gather(std::to_string(status)).front()); };
@@ -139,7 +147,7 @@ VerbOutcome explore_protocol(const VerbCall& call) {
 
 VerbOutcome attack_protocol(const VerbCall& call) {
   guard_memory_of_steps(call);
-  if (!call.command.from.empty()) return attack_from_scenario(call);
+  if (!call.command.own<AttackCommand>().from.empty()) return attack_from_scenario(call);
   const std::vector<SweepPoint> points = on_all_ranks([&] { return read_instances(call.command); });
   const Experiment& experiment = points.front().experiment;
   require_same_job(experiment, true);

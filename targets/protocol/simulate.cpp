@@ -13,6 +13,7 @@
 #include "verbs/command/same_job.hpp"
 #include "verbs/sweep/quantas/quantas.hpp"
 #include "verbs/sweep/run_sweep.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 
@@ -32,8 +33,10 @@ std::vector<SweepPoint> read_simulated_points(const Command& command) {
   // Ticks that are typed with the command are how long to run.
   if (document.contains("protocol") && std::ranges::count(command.settings, "max_ticks", path_of_setting) > 0)
     document.emplace("until", "time");
-  std::vector<SweepPoint> points = is_quantas(document) ? plugin<QuantasReader>().read(document, file, QuantasMode::kAbstract) : parse_sweep(document, file);
-  select_points(command.only, points);
+  std::vector<SweepPoint> points = is_quantas(document)
+                                       ? plugin<QuantasReader>().read(document, file, QuantasMode::kAbstract)
+                                       : parse_sweep(document, file);
+  select_points(command.own<SweepCommand>().only, points);
   refuse_swept_options(command, points.front());
   if (points.front().experiment.is_study) return points;
   check_points(points);

@@ -1,11 +1,15 @@
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/run_cluster.hpp"
+#include "deploy/store/store_command.hpp"
 #include "targets/protocol/nemesis.hpp"
 #include "targets/protocol/options.hpp"
 #include "targets/protocol/scenarios/verbs.hpp"
 #include "targets/protocol/up_finding.hpp"
 #include "targets/protocol/verbs.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/experiment_of_command.hpp"
 #include "verbs/sweep/quantas/quantas.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -16,7 +20,8 @@ VerbOutcome up_here_or_on_hosts(const VerbCall& call) {
 
 VerbOutcome load_protocol(const VerbCall& call) {
   const Command& command = call.command;
-  const bool starts_nodes = !command.files.empty() && command.cluster.empty() && command.store.judge.empty();
+  const bool starts_nodes = !command.files.empty() && command.own<ClusterCommand>().cluster.empty() &&
+                            command.own<StoreCommand>().judge.empty();
   return starts_nodes ? plugin<HostsVerbs>().run(call) : plugin<StoresPlugin>().load(call);
 }
 
@@ -28,7 +33,7 @@ bool is_single_local_run(const Command& command) {
   if (!given.hosts.empty() || !given.hosts_file.empty() || given.launcher != "ssh") return false;
   for (const std::string& setting : given.load_settings)
     if (setting.starts_with("load/saturate") || setting.starts_with("load/generators")) return false;
-  if (is_load && (command.runs || !command.only.empty() || given.predict)) return false;
+  if (is_load && (command.runs || !command.own<SweepCommand>().only.empty() || given.predict)) return false;
   if (command.files.empty()) return true;
   const std::filesystem::path& file = command.files.front();
   // A pipe can be read only once.
@@ -41,23 +46,24 @@ bool is_single_local_run(const Command& command) {
 }
 
 Target open_protocol(Command command) {
-  static constexpr Target::Verb kVerbs[] = {{"attack", attack_protocol},
-                                            {"conform", conform_protocol},
-                                            {"explore", explore_protocol},
-                                            {"gateway", [](const VerbCall& call) { return plugin<StoresPlugin>().gateway(call); }},
-                                            {"load", load_protocol},
-                                            {"member", [](const VerbCall& call) { return plugin<StoresPlugin>().member(call); }},
-                                            {"replay", replay_protocol},
-                                            {"simulate", simulate_protocol},
-                                            {"test", [](const VerbCall& call) { return test_scenarios(call); }},
-                                            {"tour", tour_protocol},
-                                            {"up", up_here_or_on_hosts},
-                                            {"verify", verify_handlers}};
+  static constexpr Target::Verb kVerbs[] = {
+      {"attack", attack_protocol},
+      {"conform", conform_protocol},
+      {"explore", explore_protocol},
+      {"gateway", [](const VerbCall& call) { return plugin<StoresPlugin>().gateway(call); }},
+      {"load", load_protocol},
+      {"member", [](const VerbCall& call) { return plugin<StoresPlugin>().member(call); }},
+      {"replay", replay_protocol},
+      {"simulate", simulate_protocol},
+      {"test", [](const VerbCall& call) { return test_scenarios(call); }},
+      {"tour", tour_protocol},
+      {"up", up_here_or_on_hosts},
+      {"verify", verify_handlers}};
   if (command.names_code_alone() && !command.verb_has(VerbRow::kTakesRuns)) {
     imply_experiment(command);
     if (command.verb_has(VerbRow::kRunsCode)) note_implied_size(command);
   }
-  add_faults_of_nemesis(command.nemesis, command);
+  add_faults_of_nemesis(command.own<AttackCommand>().nemesis, command);
   return {std::move(command), kVerbs};
 }
 

@@ -5,6 +5,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/cluster/judge.hpp"
 #include "deploy/cluster/local_cluster.hpp"
@@ -18,6 +19,7 @@
 #include "verbs/command/experiment_of_command.hpp"
 #include "verbs/core/hosted.hpp"
 #include "verbs/sweep/quantas/quantas.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 
@@ -105,25 +107,26 @@ VerbOutcome up_protocol(const VerbCall& call) {
   const std::filesystem::path& file = command.files.front();
   const nlohmann::json document = document_of(command);
   if (is_quantas(document)) return plugin<QuantasPlugin>().up(call, document);
-  if (command.runs || !command.only.empty())
+  if (command.runs || !command.own<SweepCommand>().only.empty())
     throw InputError("command line", command.runs ? "--runs" : "--only",
                      "`up` takes this for sweeps, QUANTAS documents and --hosts only");
   Experiment experiment = parse_experiment(document, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   entry.validate(experiment);
   refuse_missing_links(entry, experiment);
-  if (command.ssh) return tell_commands(call, experiment, entry);
+  const ClusterCommand& given = command.own<ClusterCommand>();
+  if (given.ssh) return tell_commands(call, experiment, entry);
   if (const std::string obstacle = why_too_large(experiment, entry); !obstacle.empty())
     throw InputError(file.string(), "/n", obstacle);
   LocalClusterOptions cluster_options;
-  cluster_options.netns = command.netns;
+  cluster_options.netns = given.netns;
   cluster_options.whole_time = serves_outside(experiment, entry);
-  if (!command.metrics.empty()) {
-    cluster_options.metrics = first_metrics(command.metrics, entry.processes(experiment));
-    if (!command.netns) require_free_ports(*cluster_options.metrics, entry.processes(experiment));
+  if (!given.metrics.empty()) {
+    cluster_options.metrics = first_metrics(given.metrics, entry.processes(experiment));
+    if (!given.netns) require_free_ports(*cluster_options.metrics, entry.processes(experiment));
   }
   return {.result = run_cluster(experiment, entry, verb_options(command, experiment, stop), command.out / "up",
-                                command.seconds, cluster_options, listener.watch_cluster()),
+                                given.seconds, cluster_options, listener.watch_cluster()),
           .page = VerbOutcome::Page::kRealRun};
 }
 

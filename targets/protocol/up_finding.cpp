@@ -1,6 +1,7 @@
 #include "targets/protocol/up_finding.hpp"
 
 #include "checker/scenario/scenario.hpp"
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/run_cluster.hpp"
 #include "experiment/evidence.hpp"
 #include "experiment/glance.hpp"
@@ -8,6 +9,7 @@
 #include "support/lenient_json.hpp"
 #include "targets/protocol/scenarios/verbs.hpp"
 #include "verbs/replay/read_traces.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -34,7 +36,7 @@ void add_played_scenario(const VerbResult& played, VerbResult& result) {
 }  // namespace
 
 bool names_finding(const Command& command) {
-  if (command.ssh) return false;
+  if (command.own<ClusterCommand>().ssh) return false;
   if (names_scenario(command)) return true;
   if (!command.files.front().string().ends_with(".trace.jsonl")) return false;
   const nlohmann::json header = header_of_trace(command.files.front());
@@ -46,8 +48,8 @@ bool names_finding(const Command& command) {
 VerbResult run_up_finding(const Command& command, const std::atomic<bool>& stop,
                           const std::function<VerbResult(const StagedFinding&)>& follow) {
   for (const auto& [option, is_given] : {std::pair("--runs", command.runs.has_value()),
-                                         {"--only", !command.only.empty()},
-                                         {"--metrics", !command.metrics.empty()}})
+                                         {"--only", !command.own<SweepCommand>().only.empty()},
+                                         {"--metrics", !command.own<ClusterCommand>().metrics.empty()}})
     if (is_given) throw InputError("command line", option, "expected an experiment; a finding is followed once");
   const std::filesystem::path& file = command.files.front();
   std::optional<VerbResult> played;
@@ -67,13 +69,13 @@ VerbResult run_up_finding(const Command& command, const std::atomic<bool>& stop)
     if (const std::string obstacle = why_too_large(finding.cluster, entry); !obstacle.empty())
       throw InputError(command.files.front().string(), "/n", obstacle);
     LocalClusterOptions options;
-    options.netns = command.netns;
+    options.netns = command.own<ClusterCommand>().netns;
     options.trace = false;
     options.follows = true;
     LocalCluster cluster(finding.cluster, entry.processes(finding.cluster), command.out / "up", finding.trace.seed,
                          options);
     FaultyKeys keys = load_faulty_keys(cluster.files().path, finding.faulty);
-    VerbResult result = follow_finding(cluster, finding, std::move(keys), command.seconds, stop);
+    VerbResult result = follow_finding(cluster, finding, std::move(keys), command.own<ClusterCommand>().seconds, stop);
     cluster.stop();
     return result;
   });

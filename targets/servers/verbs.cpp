@@ -18,6 +18,7 @@
 #include "targets/servers/options.hpp"
 #include "targets/servers/run_page.hpp"
 #include "targets/servers/scope.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/same_job.hpp"
 
 namespace parley::cli {
@@ -62,7 +63,7 @@ class ServersVerb {
       return draw_plan(testbed_.description, testbed_.is_virtual, seed(), run);
     };
     options.shrinks = true;
-    driver::Budget budget{command_.runs, command_.effort, command_.time_limit};
+    driver::Budget budget{command_.runs, command_.effort, command_.own<AttackCommand>().time_limit};
     if (!budget.runs && !budget.effort && !budget.seconds) budget.seconds = kCampaignSeconds;
     const servers::TestSettings& settings = testbed_.description.settings;
     programs["the choice of nodes, workload and faults"] = fmt::format(

@@ -11,6 +11,8 @@
 #include "targets/core/search_route.hpp"
 #include "targets/specs/run_views.hpp"
 #include "targets/specs/spec_job.hpp"
+#include "verbs/attack/attack_command.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -25,7 +27,8 @@ class SpecAttack {
     for (const finite::Property& property : properties)
       if (auto& known = runs.properties.emplace_back(); task.unchecked.contains(property.name))
         known.violation.emplace();
-    finite::RandomRuns random(workshop_, job_.command.seed.value_or(1) + (task.number << 32), job_.command.depth);
+    finite::RandomRuns random(workshop_, job_.command.seed.value_or(1) + (task.number << 32),
+                              job_.command.own<VerifyCommand>().depth);
     driver::Batch batch;
     const finite::Turn turn(workshop_);
     std::map<std::string, double> metrics;
@@ -120,8 +123,8 @@ VerbOutcome attack_spec(const VerbCall& call) {
   for (const finite::Property& property : job.problem.properties) route.separable.insert(property.name);
   route.shrinking_effort = 0.01;
   const Experiment none;
-  const driver::Budget budget =
-      driver::search_budget(none, verb_options(command, none, job.workshop.stop), command.time_limit);
+  const driver::Budget budget = driver::search_budget(none, verb_options(command, none, job.workshop.stop),
+                                                      command.own<AttackCommand>().time_limit);
   Campaigns::Subject subject{command.files[0].filename(), {{"the specification", job.digest}}};
   subject.surroundings["a file or variable that it reads"] = digest_of({job.inputs_text()});
   VerbResult result = campaigns.run(route, budget, subject);

@@ -19,7 +19,9 @@
 #include "targets/specs/run_views.hpp"
 #include "targets/specs/spec_job.hpp"
 #include "verbs/command/settle.hpp"
+#include "verbs/core/explore_command.hpp"
 #include "verbs/explore/explore_summary.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -93,9 +95,11 @@ class SpecCheck {
     options.engine = "bfs";
     if (search_ != Search::kStates) options.ranks = nullptr;
     explore::Limits made = explore_options(experiment, options, {}).limits;
-    made.max_states = command_.max_states.value_or(0);
+    made.max_states = command_.own<ExploreCommand>().max_states.value_or(0);
     made.max_depth =
-        command_.depth ? static_cast<std::uint32_t>(std::clamp<std::size_t>(*command_.depth, 1, UINT32_MAX)) : 0;
+        command_.own<VerifyCommand>().depth
+            ? static_cast<std::uint32_t>(std::clamp<std::size_t>(*command_.own<VerifyCommand>().depth, 1, UINT32_MAX))
+            : 0;
     made.max_bytes = workshop_.max_bytes - workshop_.max_bytes / 8;  // the rest is for memos
     if (made.progress)
       made.progress = [this, print = made.progress](const explore::Progress& so_far) {
@@ -114,9 +118,10 @@ class SpecCheck {
       tell(finding);
     };
     if (job_.problem.inductive != nullptr) {
-      runs_ = search_runs(job_.spec, job_.problem, {command_.depth.value_or(0), command_.threads}, job_.budget);
-    } else if (command_.depth) {
-      search_to_length(workshop_, *command_.depth, seed, on_decided);
+      runs_ = search_runs(job_.spec, job_.problem, {command_.own<VerifyCommand>().depth.value_or(0), command_.threads},
+                          job_.budget);
+    } else if (command_.own<VerifyCommand>().depth) {
+      search_to_length(workshop_, *command_.own<VerifyCommand>().depth, seed, on_decided);
     } else if (job_.problem.is_stateful || !job_.problem.postconditions.empty()) {
       visit_states();  // each turn would begin anew, repeat the effects, and leave no statistics of a whole search
     } else {
@@ -127,7 +132,8 @@ class SpecCheck {
   void visit_states() {
     const explore::Limits allowed = limits();
     const finite::Turn turn(workshop_);
-    const bool checks_liveness = !command_.depth && command_.liveness != "off";
+    const bool checks_liveness =
+        !command_.own<VerifyCommand>().depth && command_.own<ExploreCommand>().liveness != "off";
     const bool is_flawed = search_states(workshop_, checks_liveness ? with_early_lassos(workshop_, allowed) : allowed);
     if (checks_liveness && !is_flawed && !workshop_.halt && !workshop_.stop) search_lassos(workshop_, allowed);
     conclude(workshop_);
@@ -136,8 +142,8 @@ class SpecCheck {
   void sample() {
     constexpr std::uint64_t kUsualRuns = 10'000;  // as in Quint
     const finite::Turn turn(workshop_);
-    const finite::Sampling wanted{command_.seed.value_or(1), command_.depth, command_.runs.value_or(kUsualRuns),
-                                  command_.liveness != "off"};
+    const finite::Sampling wanted{command_.seed.value_or(1), command_.own<VerifyCommand>().depth,
+                                  command_.runs.value_or(kUsualRuns), command_.own<ExploreCommand>().liveness != "off"};
     sample_runs(workshop_, wanted, [](const finite::RandomRuns&) {});
     if (runs_.cut_short.empty())
       runs_.cut_short = finite::obstacle_of([&] {
@@ -213,7 +219,8 @@ VerbOutcome tour_spec(const VerbCall& call) {
 }
 
 VerbOutcome explore_spec(const VerbCall& call) {
-  return call.command.serve ? serve_spec(call) : SpecCheck(call, SpecCheck::Search::kStates).run();
+  return call.command.own<ExploreCommand>().serve ? serve_spec(call)
+                                                  : SpecCheck(call, SpecCheck::Search::kStates).run();
 }
 
 VerbOutcome simulate_spec(const VerbCall& call) {

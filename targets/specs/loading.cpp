@@ -12,6 +12,9 @@
 #include "support/text_file.hpp"
 #include "targets/specs/algorithms.hpp"
 #include "targets/specs/front_ends.hpp"
+#include "verbs/attack/attack_command.hpp"
+#include "verbs/core/explore_command.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -32,19 +35,21 @@ void refuse_other_options(const Command& command, bool is_quint) {
   if (command.files.size() > 1)
     throw InputError(command.files[1].string(), "",
                      "expected one finite specification; a .cfg file goes after --config");
-  refuse(command.infer, "--infer", ".pyv models");
-  refuse(command.vacuity, "--vacuity", "threshold automata and .pyv models");
-  refuse(!command.certificate.empty(), "--certificate", "threshold automata and .pyv models");
-  refuse(!command.resilience.empty(), "--resilience", "threshold automata");
-  refuse(command.tightest, "--tightest", "threshold automata");
+  const VerifyCommand& wanted = command.own<VerifyCommand>();
+  refuse(wanted.infer, "--infer", ".pyv models");
+  refuse(wanted.vacuity, "--vacuity", "threshold automata and .pyv models");
+  refuse(!wanted.certificate.empty(), "--certificate", "threshold automata and .pyv models");
+  refuse(!wanted.resilience.empty(), "--resilience", "threshold automata");
+  refuse(wanted.tightest, "--tightest", "threshold automata");
   refuse(!command.engine.empty() && command.engine != "auto" && command.engine != "bfs", "--engine",
          "threshold automata and protocols");
-  refuse(command.symmetry, "--symmetry", "protocols; a .cfg file names a SYMMETRY");
-  refuse(command.reduction, "--reduction", "protocols");
-  refuse(command.partial_order, "--partial-order", "protocols");
-  refuse(command.walks > 0U, "--walks", "protocols; attack makes random runs");
-  refuse(command.conform, "--conform", "protocols");
-  refuse(!command.from.empty(), "--from", "protocols");
+  const ExploreCommand& asked = command.own<ExploreCommand>();
+  refuse(asked.symmetry, "--symmetry", "protocols; a .cfg file names a SYMMETRY");
+  refuse(asked.reduction, "--reduction", "protocols");
+  refuse(asked.partial_order, "--partial-order", "protocols");
+  refuse(asked.walks > 0U, "--walks", "protocols; attack makes random runs");
+  refuse(command.own<AttackCommand>().conform, "--conform", "protocols");
+  refuse(!command.own<AttackCommand>().from.empty(), "--from", "protocols");
   refuse(!given.inductive.empty() && command.verb_has(VerbRow::kMakesRuns), "--inductive", "verify and tour");
   refuse(is_quint && !given.config.empty(), "--config", "TLA+");
   refuse(is_quint && !given.cinit.empty(), "--cinit", "TLA+");
@@ -101,9 +106,10 @@ finite::TlcConfig configuration(const Command& command, bool is_quint, finite::p
     for (const std::string& name : names)
       config.sections[section].push_back({std::string(support::trim(name)), spec.place(option, 0)});
   };
-  if (!given.invariants.empty() || !given.temporal.empty() || !given.inductive.empty() || !command.specs.empty()) {
+  const VerifyCommand& asked = command.own<VerifyCommand>();
+  if (!given.invariants.empty() || !given.temporal.empty() || !given.inductive.empty() || !asked.specs.empty()) {
     std::vector<std::string> invariants = given.invariants;
-    invariants.insert(invariants.end(), command.specs.begin(), command.specs.end());
+    invariants.insert(invariants.end(), asked.specs.begin(), asked.specs.end());
     replace("INVARIANT", "--inv", split_properties(invariants));
     replace("PROPERTY", "--temporal", split_properties(given.temporal));
     for (const char* section : {"POSTCONDITION", "_POSSIBLE"}) config.sections[section].clear();
@@ -169,8 +175,10 @@ finite::Problem read_problem(const Command& command, finite::Spec& spec, std::st
 
 nlohmann::json posing_options(const Command& command) {
   const FiniteCommand& given = command.own<FiniteCommand>();
-  nlohmann::json options{
-      {"set", command.settings}, {"inv", given.invariants}, {"spec", command.specs}, {"temporal", given.temporal}};
+  nlohmann::json options{{"set", command.settings},
+                         {"inv", given.invariants},
+                         {"spec", command.own<VerifyCommand>().specs},
+                         {"temporal", given.temporal}};
   for (const auto& [name, member] : kNamingOptions) options[name] = given.*member;
   if (!given.config.empty()) options["config"] = absolute(given.config).string();
   if (given.deadlock) options["deadlock"] = *given.deadlock;
@@ -184,7 +192,7 @@ void adopt_posing_options(const nlohmann::json& stored, Command& command) {
   command.settings.insert(command.settings.begin(), settings.begin(), settings.end());
   if (given.invariants.empty()) stored.at("inv").get_to(given.invariants);
   if (given.temporal.empty()) stored.at("temporal").get_to(given.temporal);
-  stored.at("spec").get_to(command.specs);
+  stored.at("spec").get_to(command.own<VerifyCommand>().specs);
   for (const auto& [name, member] : kNamingOptions)
     if ((given.*member).empty()) stored.at(name).get_to(given.*member);
   if (given.config.empty()) given.config = stored.value("config", "");

@@ -1,6 +1,8 @@
 #include "targets/specs/options.hpp"
 
 #include "targets/core/option_checks.hpp"
+#include "verbs/core/explore_command.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -24,9 +26,11 @@ void add_finite_options(CLI::App& verify, Command& command) {
   add("--config", given.config, "TLC's configuration (default: the .cfg file of the same name)");
   const auto lacks = [&](const char* name) { return verify.get_option_no_throw(name) == nullptr; };
   if (lacks("--set")) add("--set", command.settings, "a constant as in a .cfg file, such as N=4");
-  if (lacks("--depth")) add("--depth,--length,--max-steps", command.depth, "the most steps")->check(whole_number());
+  if (lacks("--depth"))
+    add("--depth,--length,--max-steps", command.own<VerifyCommand>().depth, "the most steps")->check(whole_number());
   if (verify.get_name() == "simulate")
-    add("--liveness", command.liveness, "search for fair loops among the states of the runs: on (default) or off")
+    add("--liveness", command.own<ExploreCommand>().liveness,
+        "search for fair loops among the states of the runs: on (default) or off")
         ->check(CLI::IsMember({"on", "off"}));
   add("--main", given.main, "Quint's main module");
   const auto set_deadlock = [&given](std::int64_t count) { given.deadlock = count > 0; };
@@ -53,12 +57,14 @@ void declare_specification_options(CLI::App& app, Command& command) {
 bool names_finite_instance(const Command& command) {
   if (command.verb_has(VerbRow::kOwnWords)) return true;
   if (command.files.empty() || command.names_code_alone()) return false;
-  return command.own<FiniteCommand>().is_asked_for || (command.files.front().extension() == ".tla" && command.depth);
+  return command.own<FiniteCommand>().is_asked_for ||
+         (command.files.front().extension() == ".tla" && command.own<VerifyCommand>().depth);
 }
 
 }  // namespace
 
-const TargetType kSpecificationTarget{"TLA+ or Quint",       open_in_plugin<SpecsTarget>,   declare_specification_options, "",
-                                      names_finite_instance, /*has_own_tour=*/true};
+const TargetType kSpecificationTarget{
+    "TLA+ or Quint",       open_in_plugin<SpecsTarget>, declare_specification_options, "",
+    names_finite_instance, /*has_own_tour=*/true};
 
 }  // namespace parley::cli

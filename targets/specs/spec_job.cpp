@@ -12,6 +12,7 @@
 #include "targets/specs/loading.hpp"
 #include "targets/specs/run_views.hpp"
 #include "verbs/command/settle.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -30,7 +31,7 @@ finite::Spec& with_surroundings(finite::Spec& spec, const VerbCall& call, bool i
   around.seed = command.seed.value_or(1);
   around.is_sampling = is_sampling;
   around.draws_seeds = around.is_sampling || command.verb_has(VerbRow::kReplays);
-  if (command.depth) around.depth = static_cast<std::int64_t>(*command.depth);
+  if (command.own<VerifyCommand>().depth) around.depth = static_cast<std::int64_t>(*command.own<VerifyCommand>().depth);
   return spec;
 }
 
@@ -86,9 +87,9 @@ VerbResult SpecJob::result_of(const std::vector<finite::Finding>& findings) cons
   scope.limit("instance", true, "one instance of the model" + (report.instance.empty() ? "" : ", " + report.instance));
   scope.limit("length", is_shallow,
               fmt::format("only runs of up to {} steps ({})", report.steps,
-                          spec.surroundings.wants_exit ? "the specification has ended the search"
-                          : command.depth              ? "--length"
-                                                       : "--timeout"));
+                          spec.surroundings.wants_exit         ? "the specification has ended the search"
+                          : command.own<VerifyCommand>().depth ? "--length"
+                                                               : "--timeout"));
   scope.limit("cut_sets", !spec.cut_sets.empty(),
               fmt::format("only a part of the infinite {}", fmt::join(spec.cut_sets, " and ")));
   scope.limit("choice", !report.choices.empty(), report.choices);

@@ -5,6 +5,7 @@
 
 #include "deploy/simulated/cost_fit.hpp"
 #include "deploy/store/store_cluster.hpp"
+#include "deploy/store/store_command.hpp"
 
 namespace parley::cli::hosts {
 namespace {

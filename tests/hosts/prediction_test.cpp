@@ -5,6 +5,7 @@
 
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/store/store_cluster.hpp"
+#include "deploy/store/store_command.hpp"
 
 namespace parley::cli::hosts {
 namespace {

@@ -6,6 +6,8 @@
 
 #include "experiment/ranks.hpp"
 #include "support/error.hpp"
+#include "verbs/attack/attack_command.hpp"
+#include "verbs/core/explore_command.hpp"
 
 namespace parley::cli {
 
@@ -23,6 +25,7 @@ VerbResult empty_result(const Command& command) {
 
 VerbOptions verb_options(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop) {
   VerbOptions options;
+  static_cast<ExploreCommand&>(options) = command.own<ExploreCommand>();
   options.seed = command.seed.value_or(experiment.seed.value_or(1));
   options.threads = command.threads;
   options.timeout_seconds = command.timeout_seconds;
@@ -34,18 +37,9 @@ VerbOptions verb_options(const Command& command, const Experiment& experiment, c
   options.effort = command.effort;
   // Other steps need time too.
   if (!options.effort && !command.runs && !command.verb_has(VerbRow::kCampaign)) options.effort = kDefaultEffort;
-  options.conform = command.conform;
+  options.conform = command.own<AttackCommand>().conform;
   if (!command.engine.empty()) options.engine = command.engine;
-  options.symmetry = command.symmetry;
-  options.reduction = command.reduction;
-  options.partial_order = command.partial_order;
-  options.max_states = command.max_states;
   options.max_memory_mib = command.max_memory_mib;
-  options.checkpoint = command.checkpoint;
-  options.adopt_checkpoint = command.adopt_checkpoint;
-  options.spill = command.spill;
-  options.walks = command.walks;
-  if (!command.liveness.empty()) options.liveness = command.liveness;
   return options;
 }
 

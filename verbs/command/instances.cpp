@@ -6,6 +6,7 @@
 #include "verbs/command/experiment_of_command.hpp"
 #include "verbs/sweep/quantas/quantas.hpp"
 #include "verbs/sweep/run_sweep.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 
@@ -25,7 +26,7 @@ std::vector<SweepPoint> read_instances(const Command& command) {
   } else {
     points.emplace_back().experiment = experiment_of(command);
   }
-  select_points(command.only, points);
+  select_points(command.own<SweepCommand>().only, points);
   const SweepPoint& first = points.front();
   if (first.at.empty() && (first.experiment.is_plain || first.experiment.is_study)) return points;
   if (command.seed && std::ranges::any_of(first.at, [](const auto& swept) { return swept.first == "seed"; }))

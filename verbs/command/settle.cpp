@@ -6,6 +6,7 @@
 #include "experiment/scope.hpp"
 #include "experiment/settings.hpp"
 #include "modules/system_calls.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/verb_table.hpp"
 
 namespace parley::cli {
@@ -28,7 +29,8 @@ void note_unread_settings(const Command& command, VerbResult& result) {
       {"deploy/tick_ms/", kAll}, {"deploy/", " load up "}, {"load/", " load "}, {"verify/", ""}};
   // clang-format on
   const std::string verb = " " + command.verb + " ";
-  if (kAll.find(verb) == std::string_view::npos || command.files.empty() || !command.from.empty()) return;
+  if (kAll.find(verb) == std::string_view::npos || command.files.empty() || !command.own<AttackCommand>().from.empty())
+    return;
   for (const std::string& setting : command.settings) {
     const std::string path = path_of_setting(setting);
     // A section that is set as a whole is read if any part of it is.

@@ -1,6 +1,7 @@
 // What the command adds to the result of an engine.
 #pragma once
 
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/command.hpp"
 
 namespace parley::cli {
@@ -11,7 +12,7 @@ void settle_result(const Command& command, VerbResult& result);
 
 // Whether the user has said how long a campaign is to take.
 inline bool has_own_budget(const Command& command) {
-  return command.runs || command.effort || command.time_limit || command.timeout_seconds > 0;
+  return command.runs || command.effort || command.own<AttackCommand>().time_limit || command.timeout_seconds > 0;
 }
 
 }  // namespace parley::cli

@@ -1,4 +1,6 @@
 // The first step of a trace that the model does not allow.
+#include "verbs/conform/conform_trace.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
@@ -10,7 +12,7 @@
 #include "modules/module.hpp"
 #include "support/error.hpp"
 #include "verbs/command/command.hpp"
-#include "verbs/conform/conform_trace.hpp"
+#include "verbs/conform/conform_command.hpp"
 #include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/conform/own_automaton.hpp"
 #include "verbs/replay/read_traces.hpp"
@@ -102,9 +104,9 @@ VerbResult conform_trace(const world::Trace& trace, const std::string& file, con
   const Experiment experiment = experiment_of(trace, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   if (entry.project == nullptr)
-    throw InputError(file, "line 1, /protocol",
-                     fmt::format("expected a protocol with a ModelMap; {} has none; {}", entry.name,
-                                 advice_on_mapping(entry.name)));
+    throw InputError(
+        file, "line 1, /protocol",
+        fmt::format("expected a protocol with a ModelMap; {} has none; {}", entry.name, advice_on_mapping(entry.name)));
   if (std::find(entry.models.begin(), entry.models.end(), model.name) == entry.models.end())
     throw InputError(
         "--model", model.name,
@@ -144,7 +146,8 @@ VerbResult conform_first_order(const Command& command, const world::Trace& trace
   const Experiment experiment = experiment_of(trace, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   check_processes(trace, experiment, entry);
-  return plugin<FirstOrderEngines>().check_trace(experiment, trace, read_mapped_model(entry.name, command.model, command.source), &stop);
+  return plugin<FirstOrderEngines>().check_trace(
+      experiment, trace, read_mapped_model(entry.name, command.own<ConformCommand>().model, command.source), &stop);
 }
 
 }  // namespace parley::cli

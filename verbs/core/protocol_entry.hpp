@@ -4,7 +4,6 @@
 
 #include <atomic>
 #include <cstdint>
-#include <filesystem>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -20,6 +19,7 @@
 #include "models/maps/projection.hpp"
 #include "net/world/complete.hpp"
 #include "net/world/trace.hpp"
+#include "verbs/core/explore_command.hpp"
 
 namespace parley::cli {
 
@@ -29,7 +29,7 @@ struct ProtocolModule;
 
 inline constexpr double kDefaultEffort = 10;
 
-struct VerbOptions {
+struct VerbOptions : ExploreCommand {
   std::uint64_t seed = 1;
   unsigned threads = 1;
   double timeout_seconds = 0;  // 0: none
@@ -38,19 +38,10 @@ struct VerbOptions {
   const std::atomic<bool>* stop = nullptr;  // set by Ctrl-C and by the timeout
   Ranks* ranks = nullptr;                   // simulate, explore: those that share the work; null: it alone
 
-  std::optional<std::uint64_t> runs;  // simulate --runs, attack --budget
-  bool sample_trace = true;           // simulate: the first run is kept where none violates anything
-  std::string engine = "bfs";         // explore --engine
-  bool symmetry = false;              // explore --symmetry
-  bool reduction = false;             // explore --reduction
-  bool partial_order = false;         // explore --partial-order
-  std::optional<std::uint64_t> max_states;
+  std::optional<std::uint64_t> runs;            // simulate --runs, attack --budget
+  bool sample_trace = true;                     // simulate: the first run is kept where none violates anything
+  std::string engine = "bfs";                   // explore --engine
   std::optional<std::uint64_t> max_memory_mib;  // explore --max-memory
-  std::filesystem::path checkpoint;             // explore --checkpoint; empty: none
-  std::filesystem::path spill;                  // explore --spill; empty: none
-  std::optional<std::uint64_t> walks;           // explore --walks
-  std::string liveness = "auto";                // explore --liveness
-  bool adopt_checkpoint = false;                // explore --adopt-checkpoint
   std::optional<double> effort;                 // attack --effort
   bool conform = false;                         // attack --conform
   const AttackControl* control = nullptr;       // attack, under the campaign driver

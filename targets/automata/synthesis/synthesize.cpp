@@ -12,6 +12,7 @@
 #include "support/text_file.hpp"
 #include "targets/automata/options.hpp"
 #include "targets/core/stop_guard.hpp"
+#include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
@@ -104,12 +105,13 @@ VerbOutcome synthesize_thresholds(const VerbCall& call) {
   keep_freed_memory();
   StopGuard guard(command, call.listener, "synthesize", "some_values_satisfy_all", relay.token());
   SynthesisOptions options;
-  for (const std::string& text : command.ranges) options.ranges.push_back(range_of(text));
-  options.verify.specs = command.specs;
+  for (const std::string& text : command.own<SynthesizeCommand>().ranges) options.ranges.push_back(range_of(text));
+  options.verify.specs = command.own<VerifyCommand>().specs;
   options.verify.threads = command.threads;
   if (!command.engine.empty()) options.verify.engine = command.engine;
   options.verify.stop = relay.token();  // which --timeout sets as well
-  const ModelTemplate model = read_model_template(command.files.front(), thresholds_of(command.thresholds));
+  const ModelTemplate model =
+      read_model_template(command.files.front(), thresholds_of(command.own<SynthesizeCommand>().thresholds));
   print_warnings(model.sample().source);
   std::vector<UnknownRange> unknowns;
   for (const std::string& name : model.unknowns()) unknowns.push_back({.name = name});

@@ -9,6 +9,7 @@
 #include "support/streams.hpp"
 #include "targets/core/walk/walk_site.hpp"
 #include "verbs/command/experiment_of_command.hpp"
+#include "verbs/core/explore_command.hpp"
 #include "verbs/explore/plain/explore_plain.hpp"
 
 namespace parley::cli {
@@ -50,8 +51,8 @@ VerbOutcome serve_states(const VerbCall& call, const Experiment& experiment, std
   const std::string place = trace ? site.place_of(*trace) : "";
   boost::asio::io_context io;
   tcp::HttpServer server(
-      io, {"127.0.0.1", command.port}, [&site](const tcp::HttpRequest& request) { return site.respond(request); },
-      WalkSite::kLimits);
+      io, {"127.0.0.1", command.own<ExploreCommand>().port},
+      [&site](const tcp::HttpRequest& request) { return site.respond(request); }, WalkSite::kLimits);
   listener.answer(fmt::format("http://127.0.0.1:{}/{}\n", server.port(), place));
   boost::asio::steady_timer timer(io);
   watch(timer, io, stop);

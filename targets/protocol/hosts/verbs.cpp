@@ -2,6 +2,7 @@
 #include "deploy/hosts/verbs.hpp"
 
 #include "deploy/history/store_history.hpp"
+#include "deploy/store/store_command.hpp"
 #include "targets/protocol/up_finding.hpp"
 #include "targets/protocol/verbs.hpp"
 #include "verbs/sweep/run_sweep.hpp"
@@ -10,7 +11,7 @@ namespace parley::cli {
 namespace {
 
 VerbOutcome load_once(const VerbCall& call, const HostsCommand& given) {
-  const std::filesystem::path& history = call.command.store.history;
+  const std::filesystem::path& history = call.command.own<StoreCommand>().history;
   if (!history.empty()) require_writable(history);
   VerbOutcome outcome{.result = measure_once(call, given), .page = VerbOutcome::Page::kRealRun};
   if (!history.empty()) outcome.attempt([&] { deliver_history(call.command); });

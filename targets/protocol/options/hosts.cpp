@@ -2,7 +2,11 @@
 
 #include <algorithm>
 
+#include "deploy/cluster/cluster_command.hpp"
+#include "deploy/node/node_options.hpp"
+#include "deploy/store/store_command.hpp"
 #include "targets/core/option_checks.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -31,11 +35,15 @@ void add_host_choice(CLI::App& verb, HostsCommand& given, const std::vector<std:
 
 // Options override the experiment's section `load`, so it matters which of them were given.
 std::vector<std::string> given_load_settings(const CLI::App& load, const Command& command) {
-  const StoreCommand& store = command.store;
-  const nlohmann::json values{{"rate", store.rate},         {"sessions", store.sessions.value_or(0)},
-                              {"seconds", command.seconds}, {"warm_up", store.warm_up},
-                              {"mix", store.mix},           {"keys", store.keys},
-                              {"skew", store.skew},         {"value_bytes", store.value_bytes}};
+  const StoreCommand& store = command.own<StoreCommand>();
+  const nlohmann::json values{{"rate", store.rate},
+                              {"sessions", store.sessions.value_or(0)},
+                              {"seconds", command.own<ClusterCommand>().seconds},
+                              {"warm_up", store.warm_up},
+                              {"mix", store.mix},
+                              {"keys", store.keys},
+                              {"skew", store.skew},
+                              {"value_bytes", store.value_bytes}};
   std::vector<std::string> settings;
   for (const auto& [name, value] : values.items()) {
     std::string option = "--" + name;
@@ -56,7 +64,8 @@ void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
   CLI::App& load = *app.get_subcommand("load");
   add_host_choice(load, given, {"--cluster", "--judge"});
   load.add_option("--runs", command.runs, "runs per point (default: 1)")->check(CLI::Range(1U, 1'000'000U));
-  load.add_option("--only", command.only, "run only the sweep points whose label contains TEXT; may be repeated")
+  load.add_option("--only", command.own<SweepCommand>().only,
+                  "run only the sweep points whose label contains TEXT; may be repeated")
       ->allow_extra_args(false);
   CLI::Option* predict =
       load.add_flag("--predict", given.predict, "calibrate the simulator, and draw its prediction for each point");
@@ -74,7 +83,8 @@ void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
   load.callback([&] { given.load_settings = given_load_settings(load, command); });
   CLI::App& agent = *app.get_subcommand("agent");
   agent.add_option("--drive", given.drive, "generate the load that this file describes")->check(path_name());
-  agent.add_option("--with-parent", command.parent, "exit when the parent with this process id exits")
+  agent
+      .add_option("--with-parent", command.own<NodeCommand>().parent, "exit when the parent with this process id exits")
       ->check(whole_number());
 }
 

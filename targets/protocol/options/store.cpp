@@ -1,5 +1,7 @@
 #include "targets/protocol/options/store.hpp"
 
+#include "deploy/cluster/cluster_command.hpp"
+#include "deploy/store/store_command.hpp"
 #include "targets/core/option_checks.hpp"
 
 namespace parley::cli {
@@ -7,32 +9,37 @@ namespace {
 
 // What they have in common: the store is a cluster that runs, or one that they start.
 void add_common_options(CLI::App& verb, Command& command) {
-  verb.add_option("--cluster", command.cluster, "connect to this running cluster instead of starting an experiment")
+  verb.add_option("--cluster", command.own<ClusterCommand>().cluster,
+                  "connect to this running cluster instead of starting an experiment")
       ->check(path_name());
-  verb.add_option("--id", command.store.first, "the first client process to run here (default: the cluster's first)")
+  StoreCommand& store = command.own<StoreCommand>();
+  verb.add_option("--id", store.first, "the first client process to run here (default: the cluster's first)")
       ->check(whole_number());
-  verb.add_option("--sessions", command.store.sessions, "how many client processes to run here (default: all)")
+  verb.add_option("--sessions", store.sessions, "how many client processes to run here (default: all)")
       ->check(CLI::Range(1U, 10'000U));
-  verb.add_option("--time-limit,--seconds", command.seconds, "stop after this many seconds")
+  verb.add_option("--time-limit,--seconds", command.own<ClusterCommand>().seconds, "stop after this many seconds")
       ->check(seconds_within(0.1, 1e9));
-  verb.add_flag("--traces", command.store.traces, "keep traces, and check them if the cluster was started here");
+  verb.add_flag("--traces", store.traces, "keep traces, and check them if the cluster was started here");
 }
 
 }  // namespace
 
 void add_gateway_options(CLI::App& verb, Command& command) {
   add_common_options(verb, command);
-  verb.add_option("--http", command.http, "serve HTTP with JSON at HOST:PORT")->check(not_empty("an address"));
-  verb.add_option("--lines", command.lines, "serve the line protocol at HOST:PORT")->check(not_empty("an address"));
-  verb.add_option("--allow-host", command.store.allowed_hosts, "accept this name in Host and Origin; repeatable")
+  verb.add_option("--http", command.own<GatewayCommand>().http, "serve HTTP with JSON at HOST:PORT")
+      ->check(not_empty("an address"));
+  verb.add_option("--lines", command.own<GatewayCommand>().lines, "serve the line protocol at HOST:PORT")
+      ->check(not_empty("an address"));
+  verb.add_option("--allow-host", command.own<StoreCommand>().allowed_hosts,
+                  "accept this name in Host and Origin; repeatable")
       ->allow_extra_args(false);
-  verb.add_option("--token-file", command.store.token_file, "require the token in this file from clients")
+  verb.add_option("--token-file", command.own<StoreCommand>().token_file, "require the token in this file from clients")
       ->check(path_name());
 }
 
 void add_load_options(CLI::App& verb, Command& command) {
   add_common_options(verb, command);
-  StoreCommand& store = command.store;
+  StoreCommand& store = command.own<StoreCommand>();
   verb.add_option("--rate", store.rate, "requests per second in an open loop (default: 0, a closed loop)")
       ->check(number_within(0, 1e7));
   verb.add_option("--warm-up", store.warm_up, "seconds before latencies count (default: 1)")
@@ -53,8 +60,10 @@ void add_member_options(CLI::App& verb, Command& command) {
   verb.get_option("ACTION")->description(
       "list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY, revoke-keys PROCESS, "
       "deal-coin, or found SERVER with that server's --out");
-  verb.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();
-  verb.add_option("--id", command.store.first, "the client process to act as; no gateway may be using it")
+  verb.add_option("--cluster", command.own<ClusterCommand>().cluster, "the cluster file")
+      ->check(path_name())
+      ->required();
+  verb.add_option("--id", command.own<StoreCommand>().first, "the client process to act as; no gateway may be using it")
       ->check(whole_number());
 }
 

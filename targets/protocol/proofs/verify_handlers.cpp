@@ -12,6 +12,7 @@
 #include "verbs/command/experiment_of_command.hpp"
 #include "verbs/core/hosted.hpp"
 #include "verbs/verify/handlers/prove_handlers.hpp"
+#include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
 namespace parley::cli {
@@ -25,8 +26,9 @@ void refuse_options_of_models(const Command& command) {
   const bool names_part_of_model = !finite.invariants.empty() || !finite.temporal.empty() || !finite.config.empty() ||
                                    finite.deadlock ||
                                    !(finite.inductive + finite.init + finite.next + finite.cinit + finite.main).empty();
-  if (!command.resilience.empty() || !command.certificate.empty() || command.tightest || command.vacuity ||
-      command.infer || command.depth || names_part_of_model)
+  const VerifyCommand& given = command.own<VerifyCommand>();
+  if (!given.resilience.empty() || !given.certificate.empty() || given.tightest || given.vacuity || given.infer ||
+      given.depth || names_part_of_model)
     throw InputError(command.source.string(), "",
                      "of the options for models, a protocol takes only --spec, --engine and --set; use the others "
                      "on the .ta file that verify writes");
@@ -53,7 +55,7 @@ VerbOutcome verify_handlers(const VerbCall& call) {
                             ? compiled_handlers(command.source, experiment, &stop)
                             : derive::remote_handlers(hosted->run_symbolically(experiment), experiment.explore.values);
   const StopRelay relay(stop);
-  VerifyOptions options{.specs = command.specs, .threads = command.threads, .stop = relay.token()};
+  VerifyOptions options{.specs = command.own<VerifyCommand>().specs, .threads = command.threads, .stop = relay.token()};
   if (!command.engine.empty()) options.engine = command.engine;
   options.timeout_seconds = command.timeout_seconds > 0 ? command.timeout_seconds : kSecondsForPart;
   if (command.timeout_seconds > 0) options.end = deadline_after(command.timeout_seconds);

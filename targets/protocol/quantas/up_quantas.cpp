@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <utility>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/run_cluster.hpp"
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
@@ -10,6 +11,7 @@
 #include "verbs/sweep/quantas/quantas.hpp"
 #include "verbs/sweep/repetitions.hpp"
 #include "verbs/sweep/run_sweep.hpp"
+#include "verbs/sweep/sweep_command.hpp"
 
 namespace parley::cli {
 
@@ -23,7 +25,8 @@ VerbResult run_tests(const VerbCall& call, const SweepPoint& point) {
   LocalClusterOptions cluster;
   cluster.log_level = point.log_level;
   cluster.length = point.length;
-  if (command.seconds > 0) cluster.length->seconds = std::min(command.seconds, point.length.seconds);
+  if (command.own<ClusterCommand>().seconds > 0)
+    cluster.length->seconds = std::min(command.own<ClusterCommand>().seconds, point.length.seconds);
   const std::uint64_t seed = options.seed;
   const std::string obstacle = why_too_large(experiment, entry);
   const std::uint64_t planned = command.runs.value_or(experiment.runs);
@@ -57,11 +60,12 @@ void check_quantas_point(const SweepPoint& point, bool quiet) {
 
 VerbOutcome up_quantas(const VerbCall& call, const nlohmann::json& document) {
   const Command& command = call.command;
-  if (command.ssh || command.netns || !command.metrics.empty())
+  const ClusterCommand& given = command.own<ClusterCommand>();
+  if (given.ssh || given.netns || !given.metrics.empty())
     throw InputError("command line", "",
                      "--ssh, --netns and --metrics need a Parley experiment; a QUANTAS document runs on 127.0.0.1");
   std::vector<SweepPoint> points = read_quantas(document, command.files.front(), QuantasMode::kConcrete);
-  select_points(command.only, points);
+  select_points(command.own<SweepCommand>().only, points);
   for (const SweepPoint& point : points) check_quantas_point(point, command.quiet);
   std::vector<VerbResult> results;
   double seconds = 0;

@@ -16,8 +16,10 @@
 #include "verbs/attack/findings.hpp"
 #include "verbs/command/instances.hpp"
 #include "verbs/command/settle.hpp"
+#include "verbs/core/explore_command.hpp"
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/test/engines.hpp"
+#include "verbs/test/test_command.hpp"
 
 namespace parley {
 namespace {
@@ -61,8 +63,9 @@ struct TestbedCall {
                                    command.experiment ? "FILE" : command.files.front().string()};
     for (const std::string& setting : command.settings) words.insert(words.end(), {"--set", setting});
     if (command.effort) words.push_back(fmt::format("--effort={}", *command.effort));
-    if (command.max_states) words.push_back(fmt::format("--max-states={}", *command.max_states));
-    if (command.strict) words.emplace_back("--strict");
+    if (command.own<cli::ExploreCommand>().max_states)
+      words.push_back(fmt::format("--max-states={}", *command.own<cli::ExploreCommand>().max_states));
+    if (command.own<cli::TestCommand>().strict) words.emplace_back("--strict");
     return cli::shell_line(words);
   }
 
@@ -109,7 +112,7 @@ CheckResult test_on(TestbedCall call, scenario::Scenario parsed, bool is_checked
   cli::refuse_missing_links(cli::find_protocol(loaded.experiment), loaded.experiment);
   cli::VerbOptions options = cli::verb_options(call.command, {}, kNever);
   options.effort.reset();
-  cli::VerbResult result = cli::test_scenario(loaded, options, call.command.strict);
+  cli::VerbResult result = cli::test_scenario(loaded, options, call.command.own<cli::TestCommand>().strict);
   // This build may be unable to see the failure that the scenario was kept for.
   if (cli::PropertyVerdict& one = result.verdicts.front();
       !is_checked && one.verdict == Verdict::kHolds &&
@@ -151,7 +154,7 @@ CheckResult Testbed::attack(double effort) const {
 
 CheckResult Testbed::explore(std::uint64_t max_states) const {
   TestbedCall call("explore", protocol_, experiment_, settings_);
-  call.command.max_states = max_states;
+  call.command.own<cli::ExploreCommand>().max_states = max_states;
   return as_check(call, call.run(), is_checked_);
 }
 
@@ -168,7 +171,7 @@ CheckResult Testbed::test(const std::string& path) const {
 
 CheckResult Testbed::play(const std::string& scenario) const {
   TestbedCall call("test", protocol_, experiment_, settings_);
-  call.command.strict = true;
+  call.command.own<cli::TestCommand>().strict = true;
   return test_on(call, scenario::parse_scenario(scenario, "the scenario"), is_checked_);
 }
 

@@ -8,9 +8,11 @@
 #include "modules/libraries.hpp"
 #include "modules/loaded.hpp"
 #include "targets/core/search_route.hpp"
+#include "verbs/attack/attack_command.hpp"
 #include "verbs/command/same_job.hpp"
 #include "verbs/test/engines.hpp"
 #include "verbs/test/scenario_scope.hpp"
+#include "verbs/test/test_command.hpp"
 
 namespace parley::cli {
 namespace {
@@ -44,8 +46,8 @@ VerbOutcome test_scenarios(const VerbCall& call, const AttachNodes& attach, cons
     VerbOptions options = verb_options(command, loaded.experiment, stop);
     options.seed = all.seed;
     options.effort = command.effort;
-    VerbResult one =
-        test_scenario(loaded, options, command.strict, attach ? attach(loaded.experiment, options) : nullptr);
+    VerbResult one = test_scenario(loaded, options, command.own<TestCommand>().strict,
+                                   attach ? attach(loaded.experiment, options) : nullptr);
     if (explain_nodes) explain_nodes(one);
     std::string name = "test-" + loaded.experiment.file.stem().string();
     while (!names.insert(name).second) name += fmt::format("-{}", scopes.size() + 1);
@@ -70,13 +72,14 @@ VerbResult play_scenario(const Command& command, const std::atomic<bool>& stop) 
 
 VerbOutcome attack_from_scenario(const VerbCall& call, const AttachNodes& attach) {
   const Command& command = call.command;
+  const AttackCommand& asked = command.own<AttackCommand>();
   const LoadedScenario loaded = on_all_ranks([&] {
     nlohmann::json base;
     if (!command.files.empty()) base = read_experiment(command.files.front()).document;
-    return load_scenario(read_scenario(command.from), std::move(base), command.settings);
+    return load_scenario(read_scenario(asked.from), std::move(base), command.settings);
   });
   refuse_missing_links(find_protocol(loaded.experiment), loaded.experiment);
-  require_same_file("the scenario", command.from);
+  require_same_file("the scenario", asked.from);
   require_same_job(loaded.experiment, true);
   const VerbOptions options = verb_options(command, loaded.experiment, call.stop);
   const AdaptCampaign adapt = attach ? attach(loaded.experiment, options) : nullptr;
@@ -86,17 +89,17 @@ VerbOutcome attack_from_scenario(const VerbCall& call, const AttachNodes& attach
   Campaigns& campaigns = call.listener.open_campaigns(command, call.stop);
   driver::Route route = driver::search_route(loaded.experiment, options, attack);
   // The scenario that the user gave stays in its place.
-  const std::string given = command.from.filename();
+  const std::string given = asked.from.filename();
   std::error_code error;
-  if (equivalent(command.out / given, command.from, error) && given.starts_with("attack-") &&
+  if (equivalent(command.out / given, asked.from, error) && given.starts_with("attack-") &&
       !given.starts_with("attack-onward-"))
     route.prefix += "-onward";
   Campaigns::Subject subject{given, digests_of_job(loaded.experiment)};
   subject.digests["the choice of --conform or --from"] =
-      is_regular_file(command.from) ? digest_of_file(command.from) : given;
+      is_regular_file(asked.from) ? digest_of_file(asked.from) : given;
   subject.surroundings[kLibrariesDigest] = libraries_of_protocol(loaded.experiment.protocol);
   VerbResult result =
-      campaigns.run(route, driver::search_budget(loaded.experiment, options, command.time_limit), subject);
+      campaigns.run(route, driver::search_budget(loaded.experiment, options, asked.time_limit), subject);
   result.file = loaded.experiment.file.string();
   result.seed = options.seed;
   return {std::move(result)};

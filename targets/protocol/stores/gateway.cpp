@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 #include <memory>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/node/cluster_rules.hpp"
 #include "deploy/store/store_cluster.hpp"
+#include "deploy/store/store_command.hpp"
 #include "net/store/gateway/http_gateway.hpp"
 #include "net/store/gateway/line_server.hpp"
 #include "net/tcp/listen.hpp"
@@ -32,21 +34,22 @@ store::GatewayOptions read_access(const StoreCommand& command) {
 
 void require_token_beyond_loopback(const std::string& option, const std::string& address) {
   if (!address.empty() && !tcp::is_loopback(tcp::parse_address(address, option, "")))
-    throw InputError("command line", option,
-                     "expected a loopback address, or --token-file: whoever reaches " + address +
-                         " could read and write the store");
+    throw InputError(
+        "command line", option,
+        "expected a loopback address, or --token-file: whoever reaches " + address + " could read and write the store");
 }
 
 }  // namespace
 
 VerbOutcome serve_store(const VerbCall& call) {
   const Command& command = call.command;
-  if (command.http.empty() && command.lines.empty())
+  const GatewayCommand& given = command.own<GatewayCommand>();
+  if (given.http.empty() && given.lines.empty())
     throw InputError("command line", "gateway", "expected --http HOST:PORT, --lines HOST:PORT or both");
-  store::GatewayOptions options = read_access(command.store);
+  store::GatewayOptions options = read_access(command.own<StoreCommand>());
   if (options.token.empty()) {
-    require_token_beyond_loopback("--http", command.http);
-    require_token_beyond_loopback("--lines", command.lines);
+    require_token_beyond_loopback("--http", given.http);
+    require_token_beyond_loopback("--lines", given.lines);
   }
   StoreCluster cluster(command, call.stop);
   options.quorum = tcp::quorum_of(cluster.cluster());
@@ -54,23 +57,23 @@ VerbOutcome serve_store(const VerbCall& call) {
   const store::ServerLimits limits{.text_bytes = cluster.text_bytes()};
   std::unique_ptr<store::HttpGateway> http;
   std::unique_ptr<store::LineServer> lines;
-  if (!command.http.empty()) {
-    const tcp::Address address = tcp::parse_address(command.http, "--http", "");
+  if (!given.http.empty()) {
+    const tcp::Address address = tcp::parse_address(given.http, "--http", "");
     http = std::make_unique<store::HttpGateway>(cluster.io(), address, cluster.pool(), limits, options);
     call.listener.answer(fmt::format("http://{}/kv/KEY\n", at_port(address, http->port())));
   }
-  if (!command.lines.empty()) {
-    const tcp::Address address = tcp::parse_address(command.lines, "--lines", "");
+  if (!given.lines.empty()) {
+    const tcp::Address address = tcp::parse_address(given.lines, "--lines", "");
     lines = std::make_unique<store::LineServer>(cluster.io(), address, cluster.pool(), limits, options.token);
     call.listener.answer(fmt::format("lines {}\n", at_port(address, lines->port())));
   }
   const auto begin = std::chrono::steady_clock::now();
-  cluster.run(command.seconds, [&] {
+  cluster.run(command.own<ClusterCommand>().seconds, [&] {
     if (http) http->stop();
     if (lines) lines->stop();
   });
   if (!cluster.failure().empty()) throw EnvironmentError(cluster.failure());
-  VerbResult result = command.store.traces ? cluster.judge() : VerbResult();
+  VerbResult result = command.own<StoreCommand>().traces ? cluster.judge() : VerbResult();
   result.verb = command.verb;
   result.file = cluster.experiment().file.string();
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();

@@ -2,6 +2,7 @@
 #include "deploy/store/load.hpp"
 
 #include "deploy/history/store_history.hpp"
+#include "deploy/store/store_command.hpp"
 #include "targets/histories/check.hpp"
 #include "targets/protocol/verbs.hpp"
 
@@ -9,13 +10,13 @@ namespace parley::cli {
 
 VerbOutcome load_store(const VerbCall& call) {
   const Command& command = call.command;
-  if (!command.store.judge.empty())
-    return {judge_recorded_load(command, read_history_until(command.store.judge, call.stop), call.stop)};
-  if (!command.store.history.empty()) require_writable(command.store.history);
+  const StoreCommand& store = command.own<StoreCommand>();
+  if (!store.judge.empty())
+    return {judge_recorded_load(command, read_history_until(store.judge, call.stop), call.stop)};
+  if (!store.history.empty()) require_writable(store.history);
   MeasuredLoad load = load_running_store(command, call.stop);
   VerbOutcome outcome{.result = std::move(load.result), .page = VerbOutcome::Page::kRealRun};
-  if (!command.store.history.empty())
-    outcome.attempt([&] { write_history(load.report.history, command.store.history); });
+  if (!store.history.empty()) outcome.attempt([&] { write_history(load.report.history, store.history); });
   return outcome;
 }
 

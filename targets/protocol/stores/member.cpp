@@ -5,11 +5,13 @@
 #include <fmt/format.h>
 #include <map>
 
+#include "deploy/cluster/cluster_command.hpp"
 #include "deploy/cluster/cluster_experiment.hpp"
 #include "deploy/runtime/first_start.hpp"
 #include "deploy/store/keys.hpp"
 #include "deploy/store/member_requests.hpp"
 #include "deploy/store/store_cluster.hpp"
+#include "deploy/store/store_command.hpp"
 #include "protocols/consensus/raft/member_registers.hpp"
 #include "support/error.hpp"
 #include "targets/protocol/verbs.hpp"
@@ -41,7 +43,7 @@ class SessionFolder {
 void require_membership(const Command& command, const tcp::Cluster& cluster) {
   if (cluster.protocol != "raft")
     throw InputError(cluster.file, "/protocol", "expected raft; other protocols have fixed members, see replace-key");
-  if (!command.store.first)
+  if (!command.own<StoreCommand>().first)
     throw InputError("command line", "--id", "expected the client process to act as; no gateway may be using it");
 }
 
@@ -52,7 +54,7 @@ VerbResult change_members(const VerbCall& call, const tcp::Cluster& cluster, std
   const SessionFolder folder;
   command.files.clear();
   command.out = folder.path();
-  command.store.sessions = 1;
+  command.own<StoreCommand>().sessions = 1;
   StoreCluster store(command, call.stop);
   const std::size_t longest = raft::member_register({static_cast<std::uint32_t>(cluster.node_count - 1)}).size();
   if (store.text_bytes() < longest)
@@ -107,7 +109,8 @@ VerbResult run_action(const VerbCall& call) {
   const auto is = [&](std::string_view action, std::size_t arguments) {
     return words.size() == arguments + 1 && words.front() == action;
   };
-  const tcp::Cluster cluster = tcp::read_cluster(command.cluster.string());
+  const ClusterCommand& given = command.own<ClusterCommand>();
+  const tcp::Cluster cluster = tcp::read_cluster(given.cluster.string());
   if (is("list", 0)) return change_members(call, cluster, std::nullopt);
   for (const auto& [action, role] : std::map<std::string, MemberRole>{
            {"add", MemberRole::kLearner}, {"promote", MemberRole::kVoter}, {"remove", MemberRole::kNone}}) {
@@ -117,15 +120,15 @@ VerbResult run_action(const VerbCall& call) {
   }
   if (is("found", 1)) return confirm_founder(call, cluster, read_process(words[1], cluster.node_count, words[0]));
   if (is("deal-coin", 0)) {
-    const std::uint32_t threshold = deal_coin(command.cluster);
+    const std::uint32_t threshold = deal_coin(given.cluster);
     call.tell("a coin needs {} of {} shares; copy {} to every host before any process starts\n", threshold,
               tcp::read_cluster(cluster.file).coin.size(), cluster.file);
     return {};
   }
   if (is("replace-key", 2)) {
-    replace_key(command.cluster, read_process(words[1], cluster.size(), words[0]), words[2]);
+    replace_key(given.cluster, read_process(words[1], cluster.size(), words[0]), words[2]);
   } else if (is("revoke-keys", 1)) {
-    revoke_keys(command.cluster, read_process(words[1], cluster.size(), words[0]));
+    revoke_keys(given.cluster, read_process(words[1], cluster.size(), words[0]));
     call.tell(
         "first check that every replica has passed a checkpoint since the key was replaced; otherwise the store "
         "stops until the earlier file is restored\n");
@@ -143,7 +146,7 @@ VerbResult run_action(const VerbCall& call) {
 VerbOutcome manage_members(const VerbCall& call) {
   VerbResult result = run_action(call);
   result.verb = call.command.verb;
-  result.file = call.command.cluster.string();
+  result.file = call.command.own<ClusterCommand>().cluster.string();
   return result.verdicts.empty() ? told(result) : VerbOutcome{result};
 }
 

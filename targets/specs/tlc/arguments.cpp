@@ -7,6 +7,7 @@
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/resources.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli::tlc {
 namespace {
@@ -196,7 +197,7 @@ class ArgumentReader {
   void settle_mode() {
     Command& command = made_.command;
     if (!made_.simulates) return;
-    command.depth = length_;
+    command.own<VerifyCommand>().depth = length_;
     if (command.runs) *command.runs *= command.threads;
     option_ = made_.continues ? "-continue" : "-dump";
     if (made_.continues || !made_.dump.file.empty()) refuse("Parley cannot honour this option with -simulate");

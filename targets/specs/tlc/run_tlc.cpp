@@ -7,6 +7,7 @@
 #include "targets/specs/spec_job.hpp"
 #include "targets/specs/tlc/loading_errors.hpp"
 #include "targets/specs/tlc/state_dump.hpp"
+#include "verbs/verify/verify_command.hpp"
 
 namespace parley::cli {
 namespace tlc {
@@ -116,7 +117,8 @@ class Check final : finite::CensusObserver {
   }
 
   void simulate() {
-    const finite::Sampling wanted{job_.command.seed.value_or(1), job_.command.depth, job_.command.runs};
+    const finite::Sampling wanted{job_.command.seed.value_or(1), job_.command.own<VerifyCommand>().depth,
+                                  job_.command.runs};
     sample_runs(workshop_, wanted, [this](const finite::RandomRuns& so_far) {
       if (is_time_to_report()) tell_sampled(so_far.runs, so_far.states);
     });

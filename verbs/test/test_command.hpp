@@ -1,0 +1,10 @@
+// The options of `test`.
+#pragma once
+
+namespace parley::cli {
+
+struct TestCommand {
+  bool strict = false;
+};
+
+}  // namespace parley::cli
