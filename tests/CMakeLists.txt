@@ -59,26 +59,25 @@ list(TRANSFORM selected_sources REPLACE ".+" "tests/\\0_test.cpp")
 
 file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} *_test.cpp)
 list(FILTER test_sources EXCLUDE REGEX "/data/")
-# The library that ./run has built. A program that calls into a deferred part (cmake/Library.cmake) needs parley_library.
-set(starter ${PARLEY_PROGRAM_LIBRARY})
-parley_test_program(raft protocols/consensus/raft/ LINKS ${starter})
-parley_test_program(consensus protocols/consensus/ LINKS ${starter})
-parley_test_program(broadcast protocols/broadcast/ LINKS ${starter})
-parley_test_program(core protocols/core/ support/ faults/ LINKS ${starter})
-parley_test_program(protocols protocols/ LINKS ${starter})
-parley_test_program(studies studies/ LINKS ${starter})
-parley_test_program(mutants checker/mutants/ LINKS ${starter})
-parley_test_program(search checker/search/ LINKS ${starter})
-parley_test_program(oracle checker/oracle/ LINKS ${starter})
-parley_test_program(sim net/sim/ LINKS ${starter})
-parley_test_program(gpu gpu/ LINKS ${starter} cuda_for_tests)
-parley_test_program(explore checker/explore/ LINKS parley_library)
-parley_test_program(smt models/ "checker/(concretize|conform|history|inductive|smt)/" LINKS parley_library)
-parley_test_program(tcp "net/(pages|store|tcp|wire)/" LINKS parley_library next_envelope)
+# A program that calls into a plugin (cmake/Library.cmake) links parley_plugins.
+parley_test_program(raft protocols/consensus/raft/ LINKS parley_library)
+parley_test_program(consensus protocols/consensus/ LINKS parley_library)
+parley_test_program(broadcast protocols/broadcast/ LINKS parley_library)
+parley_test_program(core protocols/core/ support/ faults/ LINKS parley_library)
+parley_test_program(protocols protocols/ LINKS parley_library)
+parley_test_program(studies studies/ LINKS parley_library)
+parley_test_program(mutants checker/mutants/ LINKS parley_library)
+parley_test_program(search checker/search/ LINKS parley_library)
+parley_test_program(oracle checker/oracle/ LINKS parley_library)
+parley_test_program(sim net/sim/ LINKS parley_library)
+parley_test_program(gpu gpu/ LINKS parley_library cuda_for_tests)
+parley_test_program(explore checker/explore/ LINKS parley_plugins)
+parley_test_program(smt models/ "checker/(concretize|conform|history|inductive|smt)/" LINKS parley_plugins)
+parley_test_program(tcp "net/(pages|store|tcp|wire)/" LINKS parley_plugins next_envelope)
 parley_test_program(commands
                     "cli/(digests|docs|edges|fault_model|horizons|progress|scenarios|smoke|standard_invariants)_test"
                     LINKS program_for_tests)
-parley_test_program(cli cli/ stored/ experiment/ targets/ LINKS parley_library program_for_tests)
+parley_test_program(cli cli/ stored/ experiment/ targets/ LINKS parley_plugins program_for_tests)
 parley_test_program(public parley/ LINKS parley_library all_fields)
 parley_test_program(runtime examples/embedded_node LINKS parley_runtime)
 parley_test_program(tidy tidy/ tools/)
@@ -86,7 +85,7 @@ parley_test_program(tidy tidy/ tools/)
 while(test_sources)
   list(GET test_sources 0 first)
   string(REGEX MATCH "^tests/((.*/)?([^/]+))/[^/]+$" ignored ${first})
-  parley_test_program(${CMAKE_MATCH_3} "${CMAKE_MATCH_1}/[^/]+$" LINKS parley_library)
+  parley_test_program(${CMAKE_MATCH_3} "${CMAKE_MATCH_1}/[^/]+$" LINKS parley_plugins)
 endwhile()
 parley_test_pages()
 
@@ -122,32 +121,32 @@ set(arguments_kernels ${on_host})
 foreach(name first_steps founding hosts inventory kernels liveness overload performance rented replacement schema specs
         stake readiness life_cycle front_page orders durability real_nodes)
   parley_named_modules(modules tests/cli/${name}_test.py)
-  parley_add_test(cli/${name} NEEDS parley ${PARLEY_PART_MODULES} ${modules}
+  parley_add_test(cli/${name} NEEDS parley ${PARLEY_PLUGIN_MODULES} ${modules}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>
                           ${arguments_${name}})
 endforeach()
 set(modules_offered module_hashed_bracha module_htlc_network)
 foreach(name figures findings hand_over offered)
-  parley_add_test(cli/real/${name} NEEDS parley ${PARLEY_PART_MODULES} module_bracha module_pbft module_raft
+  parley_add_test(cli/real/${name} NEEDS parley ${PARLEY_PLUGIN_MODULES} module_bracha module_pbft module_raft
                   ${modules_${name}}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/real/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
-parley_add_test(symbolic/verify NEEDS parley ${PARLEY_PART_MODULES} module_two_phase_commit
+parley_add_test(symbolic/verify NEEDS parley ${PARLEY_PLUGIN_MODULES} module_two_phase_commit
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/symbolic/symbolic_test.py $<TARGET_FILE:parley>
                         ${arguments_specs})
-parley_add_test(symbolic/explicit NEEDS parley ${PARLEY_PART_MODULES}
+parley_add_test(symbolic/explicit NEEDS parley ${PARLEY_PLUGIN_MODULES}
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/symbolic/explicit_test.py $<TARGET_FILE:parley>
                         ${arguments_specs})
 foreach(name pluscal tlc_command)
-  parley_add_test(symbolic/${name} NEEDS parley ${PARLEY_PART_MODULES}
+  parley_add_test(symbolic/${name} NEEDS parley ${PARLEY_PLUGIN_MODULES}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/symbolic/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
-parley_add_test(symbolic/tlc_features NEEDS parley ${PARLEY_PART_MODULES}
+parley_add_test(symbolic/tlc_features NEEDS parley ${PARLEY_PLUGIN_MODULES}
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/symbolic/tlc_features_test.py $<TARGET_FILE:parley>
                         ${arguments_specs})
 if(TARGET parley_preload)
   foreach(name servers server_model server_checks server_operations server_service)
-    parley_add_test(cli/${name} NEEDS parley module_part_servers module_part_stores module_raft
+    parley_add_test(cli/${name} NEEDS parley module_plugin_servers module_plugin_stores module_raft
                     COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/servers/${name}_test.py
                             $<TARGET_FILE:parley> ${PROJECT_BINARY_DIR}/etcd/usr/bin)
   endforeach()
@@ -155,7 +154,7 @@ if(TARGET parley_preload)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${campaigns}/campaign_case.py)
   file(STRINGS ${campaigns}/campaign_case.py routes REGEX ": Route[(]")
   list(TRANSFORM routes REPLACE "^ *\"([a-z_]+)\".*" "\\1")
-  set(needs parley module_bracha probe_bracha ${PARLEY_PART_MODULES})
+  set(needs parley module_bracha probe_bracha ${PARLEY_PLUGIN_MODULES})
   foreach(route ${routes})
     parley_add_test(cli/campaigns/${route} NEEDS ${needs}
                     COMMAND ${PARLEY_PYTHON} ${campaigns}/contract_test.py $<TARGET_FILE:parley> ${route})
@@ -170,23 +169,23 @@ if(TARGET parley_preload)
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stored/results_0_6_test.py $<TARGET_FILE:parley>)
 endif()
 foreach(name builds cpp handlers models oracle quorums)
-  parley_add_test(cli/proofs/${name} NEEDS parley ${PARLEY_PART_MODULES}
+  parley_add_test(cli/proofs/${name} NEEDS parley ${PARLEY_PLUGIN_MODULES}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/proofs/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
 foreach(name adversary engines faults flaws minimal native oracle ordinary progress results search sharing soundness verbs
         kernels keys crashes)
-  parley_add_test(cli/python/${name} NEEDS parley module_part_hosted
+  parley_add_test(cli/python/${name} NEEDS parley module_plugin_hosted
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
 foreach(language Go Rust)
   string(TOLOWER ${language} name)
-  parley_add_test(cli/kits/${name} NEEDS parley module_part_hosted COMMAND
+  parley_add_test(cli/kits/${name} NEEDS parley module_plugin_hosted COMMAND
                   ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/kits_test.py $<TARGET_FILE:parley> ${language})
-  parley_add_test(cli/shipped/${name} NEEDS parley module_part_hosted COMMAND
+  parley_add_test(cli/shipped/${name} NEEDS parley module_plugin_hosted COMMAND
                   ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/shipped_test.py $<TARGET_FILE:parley>
                   ${language})
 endforeach()
-parley_add_test(cli/kits/cpp NEEDS parley module_part_hosted COMMAND
+parley_add_test(cli/kits/cpp NEEDS parley module_plugin_hosted COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/cpp_kit_test.py $<TARGET_FILE:parley>)
 add_executable(planted_testbed cli/planted/testbed_main.cpp)
 parley_compile_as(planted_testbed test)
@@ -198,14 +197,14 @@ if(NOT TARGET parley_preload)
   list(REMOVE_ITEM routes bin_traced servers)
 endif()
 foreach(route ${routes})
-  parley_add_test(cli/planted/${route} NEEDS parley planted_testbed ${PARLEY_PART_MODULES} COMMAND ${PARLEY_PYTHON}
+  parley_add_test(cli/planted/${route} NEEDS parley planted_testbed ${PARLEY_PLUGIN_MODULES} COMMAND ${PARLEY_PYTHON}
                   ${CMAKE_CURRENT_SOURCE_DIR}/cli/planted/matrix_test.py $<TARGET_FILE:parley> ${route})
 endforeach()
 foreach(name kinds mistakes)
-  parley_add_test(cli/input/${name} NEEDS parley module_bracha probe_bracha ${PARLEY_PART_MODULES}
+  parley_add_test(cli/input/${name} NEEDS parley module_bracha probe_bracha ${PARLEY_PLUGIN_MODULES}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/input/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
-parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign COMMAND
+parley_add_test(cli/byzantine_nodes NEEDS parley module_plugin_foreign COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/byzantine_nodes_test.py $<TARGET_FILE:parley>)
 foreach(name chain commitments deadlines faults figures files paths routing)
   parley_add_test(cli/payments/${name} NEEDS parley module_lightning_network module_lightning_routed
@@ -216,10 +215,10 @@ parley_add_test(targets/compiled/library_use NEEDS parley COMMAND ${PARLEY_PYTHO
                 ${CMAKE_CURRENT_SOURCE_DIR}/targets/compiled/library_use_test.py $<TARGET_FILE:parley>)
 add_executable(toy targets/toy/toy.cpp)
 parley_compile_as(toy test NO_PRECOMPILED)
-target_link_libraries(toy PRIVATE ${starter} CLI11::CLI11)
+target_link_libraries(toy PRIVATE parley_library CLI11::CLI11)
 parley_add_test(targets/toy NEEDS toy
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/targets/toy/toy_test.py $<TARGET_FILE:toy>)
-parley_add_test(cli/objects NEEDS parley module_part_histories
+parley_add_test(cli/objects NEEDS parley module_plugin_histories
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/objects_test.py $<TARGET_FILE:parley>)
 parley_add_test(examples/keys NEEDS parley module_sortition probe_sortition module_study_stake_shares
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/keys_test.py $<TARGET_FILE:parley>)
@@ -234,12 +233,12 @@ parley_add_test(examples/embedded NEEDS parley embedded
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/embedded_test.py $<TARGET_FILE:parley>
                         $<TARGET_FILE:embedded>)
 set(tutorials ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/tutorials_test.py $<TARGET_FILE:parley>)
-parley_add_test(cli/tutorials/comparison NEEDS parley ${PARLEY_PART_MODULES} COMMAND ${tutorials} Comparison)
+parley_add_test(cli/tutorials/comparison NEEDS parley ${PARLEY_PLUGIN_MODULES} COMMAND ${tutorials} Comparison)
 set(needs_cpp embedded)
 set(needs_hosts module_raft module_pbft)
 foreach(name cpp hosts pluscal python server)
   if(TARGET parley_preload OR NOT name STREQUAL "server")
-    parley_add_test(cli/tutorials/${name} NEEDS parley ${PARLEY_PART_MODULES} ${needs_${name}}
+    parley_add_test(cli/tutorials/${name} NEEDS parley ${PARLEY_PLUGIN_MODULES} ${needs_${name}}
                     COMMAND ${tutorials} Tutorials.test_${name})
   endif()
 endforeach()
@@ -256,16 +255,15 @@ parley_mark_tests("cli/(docs|scenarios|smoke)|docs/(tutorial|foreign|histories|t
 
 # What a test's text does not tell about its needs.
 parley_mark_tests("cli/schema|docs/(protocols|studies)|targets/compiled/(hot_loops|source)" LABELS parley_dist)
-parley_mark_tests("docs/(applications|histories)|cli/smoke" LABELS module_part_stores)
-parley_mark_tests("docs/applications|cli/(smoke|kits/(go|rust))" LABELS module_part_hosts)
-parley_mark_tests("docs/(histories|transactions)|cli/(smoke|server.*)" LABELS module_part_histories)
+parley_mark_tests("docs/(applications|histories)|cli/smoke" LABELS module_plugin_stores)
+parley_mark_tests("docs/applications|cli/(smoke|kits/(go|rust))" LABELS module_plugin_hosts)
+parley_mark_tests("docs/(histories|transactions)|cli/(smoke|server.*)" LABELS module_plugin_histories)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
-parley_mark_tests(cli/front_page LABELS property_test module_part_hosted)
-parley_mark_tests(cli/python/kernels LABELS parley_library parley_runtime)
-parley_mark_tests(docs/python LABELS module_part_hosted)
-parley_mark_tests("docs/(explore|handler-proofs)" LABELS module_part_hosted)
-parley_mark_tests(docs/foreign LABELS module_part_foreign)
-parley_mark_tests(cli/smoke LABELS module_part_first_order module_part_plain)
+parley_mark_tests(cli/front_page LABELS property_test module_plugin_hosted)
+parley_mark_tests(docs/python LABELS module_plugin_hosted)
+parley_mark_tests("docs/(explore|handler-proofs)" LABELS module_plugin_hosted)
+parley_mark_tests(docs/foreign LABELS module_plugin_foreign)
+parley_mark_tests(cli/smoke LABELS module_plugin_first_order module_plugin_plain)
 if(TARGET cuda_on_host)
   parley_mark_tests("gpu/(backend|cuda_.*)|cli/kernels" LABELS cuda_on_host)
 endif()
