@@ -6,6 +6,7 @@
 
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/hosts/job.hpp"
+#include "net/tcp/cluster.hpp"
 
 namespace parley::cli::hosts {
 

@@ -35,7 +35,7 @@ TEST(LayeringRule, FiresOnForbiddenIncludes) {
   EXPECT_EQ(layering_findings("protocols/consensus/a.hpp", "#include \"protocols/broadcast/b.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("protocols/consensus/a.hpp", "#include \"faults/plan.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("gpu/cpu/a.hpp", "#include \"protocols/core/ids.hpp\"\n"), 1U);
-  EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"compat/campaign/run.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"checker/campaign/run_campaign.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("models/a.cpp", "#include \"checker/smt/verify.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("net/tcp/a.cpp", "#include \"cli/errors.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("support/a.cpp", "#include \"protocols/core/ids.hpp\"\n"), 1U);
@@ -68,7 +68,8 @@ TEST(LayeringRule, FindsCirclesAmongSubfolders) {
   const std::vector<Source> sources{make_source("targets/kinds.cpp", "#include \"targets/specs/itf.hpp\"\n"),
                                     make_source("targets/specs/itf.cpp", "#include \"targets/kinds.hpp\"\n")};
   EXPECT_EQ(parts_on_cycles(part_graph(sources)), (std::set<std::string>{"targets", "targets/specs"}));
-  EXPECT_EQ(layering_findings("experiment/engines/a.cpp", "#include \"explain/explanation.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("verbs/attack/a.cpp", "#include \"explain/explanation.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("modules/a.cpp", "#include \"verbs/core/protocol_entry.hpp\"\n"), 1U);
 }
 
 TEST(LayeringRule, FindsCircles) {

@@ -114,7 +114,7 @@ inline std::vector<Source> read_tree(const std::filesystem::path& root) {
   };
   for (const char* folder : {"protocols", "models", "checker", "net", "faults", "gpu", "cli", "tests", "bench", "docs",
                              "examples", "tools", "cmake", ".ci", "support", "experiment", "studies",
-                             "parley", "tracer", "explain", "deploy", "targets"}) {
+                             "modules", "verbs", "parley", "tracer", "explain", "deploy", "targets"}) {
     if (!std::filesystem::exists(root / folder)) continue;
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder))
       if (entry.is_regular_file()) add(entry.path());
