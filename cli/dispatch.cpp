@@ -22,32 +22,37 @@ using Run = int (*)(const Command&, const std::atomic<bool>& stop);
 
 // All other verbs are those of a target.
 constexpr std::pair<std::string_view, Run> kVerbsWithoutTarget[] = {
-    {"agent", [](const Command& command,
-                 const auto& stop) { return plugin<HostsPlugin>().agent(command, command.own<HostsCommand>(), stop); }},
+    {"agent",
+     [](const Command& command, const auto& stop) {
+       return modules::plugin<HostsPlugin>().agent(command, command.own<deploy::HostsCommand>(), stop);
+     }},
     {"doctor", [](const Command& command, const auto& /*stop*/) { return run_doctor(command); }},
     {"keygen", [](const Command& command, const auto& /*stop*/) { return run_keygen(command); }},
     {"list", run_list},
     {"new", [](const Command& command, const auto& /*stop*/) { return run_new(command); }},
-    {"node", run_node},
+    {"node", deploy::run_node},
     {"report", run_report}};
 
 }  // namespace
 
 int dispatch(Command& command) {
   for (const std::filesystem::path& file : command.files) support::inherit_privacy(file);
-  for (const std::filesystem::path& file : {command.own<AttackCommand>().from, command.own<StoreCommand>().judge})
+  for (const std::filesystem::path& file :
+       {command.own<verbs::AttackCommand>().from, command.own<deploy::StoreCommand>().judge})
     support::inherit_privacy(file);
-  on_all_ranks([&] { return check_outputs(command), true; });
-  const std::atomic<bool>& stop = stop_flag();
-  const Deadline deadline(command.timeout_seconds);
-  if (Ranks* const shared = ranks()) {
-    if (!command.verb_has(VerbRow::kMpi))
+  experiment::on_all_ranks([&] { return check_outputs(command), true; });
+  const std::atomic<bool>& stop = experiment::stop_flag();
+  const experiment::Deadline deadline(command.timeout_seconds);
+  if (experiment::Ranks* const shared = experiment::ranks()) {
+    if (!command.verb_has(verbs::VerbRow::kMpi))
       throw EnvironmentError("MPI supports simulate, explore and attack, not " + command.verb);
     command.quiet = command.quiet || shared->rank() > 0;
   }
-  if (command.quiet) silence_build_notes();
-  if (!command.source.empty()) on_all_ranks([&] { return load_source(command, command.own<SourceCommand>()), true; });
-  if (command.threads == 0) command.threads = ranks() == nullptr ? support::usable_cores() : ranks()->cores();
+  if (command.quiet) modules::silence_build_notes();
+  if (!command.source.empty())
+    experiment::on_all_ranks([&] { return load_source(command, command.own<targets::SourceCommand>()), true; });
+  if (command.threads == 0)
+    command.threads = experiment::ranks() == nullptr ? support::usable_cores() : experiment::ranks()->cores();
   for (const auto& [name, run] : kVerbsWithoutTarget)
     if (name == command.verb) return run(command, stop);
   return run_on_console(command, stop);

@@ -28,11 +28,12 @@ std::string origin_of(const InputError& error, const Command& command) {
   if (std::ranges::count(command.files, std::filesystem::path(error.file())) == 0) return "";
   const std::string place = error.place() + "/";
   for (const std::string& setting : command.settings) {
-    const std::string path = path_of_setting(setting);
+    const std::string path = experiment::path_of_setting(setting);
     if (place == "/" + path + "/" && path.find_first_of("/.") == std::string::npos &&
         error.expectation().find("unknown member") != std::string::npos)
       return fmt::format(" (from --set {0}); a protocol's own is parameters/{0}", path);
-    if (place.starts_with("/" + path + "/") || place.starts_with(fmt::format("{}/{}/", kExperimentInTrace, path)))
+    if (place.starts_with("/" + path + "/") ||
+        place.starts_with(fmt::format("{}/{}/", verbs::kExperimentInTrace, path)))
       return fmt::format(" (from --set {}{})", setting.starts_with('/') ? "/" : "", path);
   }
   return "";
@@ -47,8 +48,8 @@ void refuse_exits_of_handlers() {
 }
 
 int refuse(const std::string& text) {
-  if (is_first_rank()) complain(text);
-  return kExitUnusable;
+  if (experiment::is_first_rank()) support::complain(text);
+  return experiment::kExitUnusable;
 }
 
 int guarded(const Command& command, const std::function<int()>& body, const std::string& advice) {
@@ -59,17 +60,17 @@ int guarded(const Command& command, const std::function<int()>& body, const std:
   } catch (const EnvironmentError& error) {
     return refuse(error.what() + (advice.empty() ? "" : "; " + advice));
   } catch (const std::filesystem::filesystem_error& error) {
-    complain(fmt::format("cannot use {}: {}", error.path1().string(), error.code().message()));
-    return kExitUnusable;
+    support::complain(fmt::format("cannot use {}: {}", error.path1().string(), error.code().message()));
+    return experiment::kExitUnusable;
   } catch (const std::system_error& error) {  // no thread, no file: from the library, where nobody asked first
-    complain(error.what());
-    return kExitUnusable;
-  } catch (const BuildInterrupted& error) {
-    complain(error.what());
-    return kExitUndecided;
+    support::complain(error.what());
+    return experiment::kExitUnusable;
+  } catch (const modules::BuildInterrupted& error) {
+    support::complain(error.what());
+    return experiment::kExitUndecided;
   } catch (const std::bad_alloc&) {
-    complain("out of memory; use a smaller instance or set a limit");
-    return kExitUndecided;
+    support::complain("out of memory; use a smaller instance or set a limit");
+    return experiment::kExitUndecided;
   }
 }
 

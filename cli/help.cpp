@@ -62,25 +62,26 @@ void add_options_of_targets(CLI::App& app, Command& command) {
       for (CLI::Option* option : verb->get_options()) all.insert(option);
     return all;
   };
-  for (const TargetType* type : target_types()) {
+  for (const targets::TargetType* type : targets::target_types()) {
     if (type->declare == nullptr) continue;
     const std::set<CLI::Option*> earlier = all_options();
     type->declare(app, command);
     for (CLI::Option* option : all_options())
-      if (!earlier.contains(option) && !type->name.empty() && option->get_group() != kCommonOptions)
+      if (!earlier.contains(option) && !type->name.empty() && option->get_group() != targets::kCommonOptions)
         option->group(std::string(type->name));
   }
 }
 
-bool is_option_for(const TargetType& target, const CLI::Option& option) {
-  const auto has_it = [&](const TargetType* type) {
-    return (!type->name.empty() && option.get_group() == type->name) || lists_word(type->shares, option.get_name());
+bool is_option_for(const targets::TargetType& target, const CLI::Option& option) {
+  const auto has_it = [&](const targets::TargetType* type) {
+    return (!type->name.empty() && option.get_group() == type->name) ||
+           experiment::lists_word(type->shares, option.get_name());
   };
-  return has_it(&target) || std::ranges::none_of(target_types(), has_it);
+  return has_it(&target) || std::ranges::none_of(targets::target_types(), has_it);
 }
 
-std::string help_of(const CLI::App& verb, const InputKind* kind, bool is_whole) {
-  const TargetType& target = kind == nullptr ? usual_target(verb.get_name()) : *kind->target;
+std::string help_of(const CLI::App& verb, const targets::InputKind* kind, bool is_whole) {
+  const targets::TargetType& target = kind == nullptr ? targets::usual_target(verb.get_name()) : *kind->target;
   std::string usage = "Usage: parley " + verb.get_name();
   std::string described;
   std::map<std::string, std::string> named;
@@ -91,11 +92,11 @@ std::string help_of(const CLI::App& verb, const InputKind* kind, bool is_whole) 
     const bool has_value = !option->get_positional() && option->get_items_expected_max() > 0;
     const std::string head = "  " + names.substr(0, names.find('{')) + (has_value ? " " + placeholder_of(*option) : "");
     const bool applies = is_option_for(target, *option);
-    if (is_whole || (applies && !lists_word(kBriefOptions, option->get_name())))
+    if (is_whole || (applies && !experiment::lists_word(kBriefOptions, option->get_name())))
       described += help_entry(head, description_of(*option));
     else if (applies)
       named["Also:"] += head;
-    for (const TargetType* other : target_types())
+    for (const targets::TargetType* other : targets::target_types())
       if (!is_whole && !applies && kind == nullptr && is_option_for(*other, *option))
         named[fmt::format("For {}:", other->name)] += " " + names.substr(0, names.find('{'));
   }
@@ -103,12 +104,12 @@ std::string help_of(const CLI::App& verb, const InputKind* kind, bool is_whole) 
   if (!named.empty()) described += "\nAfter a file, --help shows the options for its kind. --help-all describes all.";
   return fmt::format("{}\n{} [options]{}\n\n{}\nExample: parley {} {}\n", verb.get_description(), usage,
                      kind == nullptr ? "" : fmt::format(", for {}", kind->name), described, verb.get_name(),
-                     verb_row(verb.get_name()).example);
+                     verbs::verb_row(verb.get_name()).example);
 }
 
 void simplify_help(CLI::App& app) {
   for (CLI::App* verb : app.get_subcommands({})) {
-    std::istringstream unused(verb_row(verb->get_name()).unused);
+    std::istringstream unused(verbs::verb_row(verb->get_name()).unused);
     for (std::string name; unused >> name;) verb->get_option(name)->group("");
   }
 }

@@ -11,12 +11,12 @@ namespace parley::cli {
 void simplify_help(CLI::App& app);
 
 // Describes the options for that kind of file, or for the verb's usual one. `is_whole` describes all.
-std::string help_of(const CLI::App& verb, const InputKind* kind, bool is_whole);
+std::string help_of(const CLI::App& verb, const targets::InputKind* kind, bool is_whole);
 
 // Lets each target declare its options. REQUIRES: `app` has its verbs and their common options.
 void add_options_of_targets(CLI::App& app, Command& command);
 
 // An option that no target owns or shares is for all.
-bool is_option_for(const TargetType& target, const CLI::Option& option);
+bool is_option_for(const targets::TargetType& target, const CLI::Option& option);
 
 }  // namespace parley::cli

@@ -15,7 +15,7 @@ namespace {
 // XML allows neither control characters nor malformed UTF-8. The JSON writer replaces the latter.
 std::string junit_text(const std::string& text) {
   std::string out;
-  for (const char character : nlohmann::json::parse(faults::write_json(text, -1)).get<std::string>()) {
+  for (const char character : nlohmann::json::parse(support::write_json(text, -1)).get<std::string>()) {
     if (std::string_view("<>&\"").find(character) != std::string_view::npos) {
       out += fmt::format("&#{};", int{character});
     } else {
@@ -58,8 +58,8 @@ std::string junit_report(const Command& command, const nlohmann::json& result, c
     add(verdict, word == "holds" ? "" : fails ? "failure" : "skipped");
   }
   if (!error.empty()) add({{"property", command.verb}, {"note", error}}, "error");
-  if (const ResultFrame frame = frame_of(result); !frame.verdict.empty())
-    cases += fmt::format("    <system-out>{}</system-out>\n", junit_text(frame_text(frame)));
+  if (const explain::ResultFrame frame = explain::frame_of(result); !frame.verdict.empty())
+    cases += fmt::format("    <system-out>{}</system-out>\n", junit_text(explain::frame_text(frame)));
   return fmt::format(R"(<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
   <testsuite name="{}" tests="{}" failures="{}" errors="{}" skipped="{}" time="{:.3f}">
@@ -79,28 +79,30 @@ bool can_be_read_back(const std::filesystem::path& file) {
 
 int with_junit(Command& command, const std::function<int()>& verb) {
   const JunitCommand& given = command.own<JunitCommand>();
-  if (given.junit.empty() || !is_first_rank()) return verb();
+  if (given.junit.empty() || !experiment::is_first_rank()) return verb();
   const nlohmann::json nothing = nlohmann::json::object();
-  if (can_be_read_back(given.junit)) write_text(given.junit, junit_report(command, nothing, "parley did not finish"));
+  if (can_be_read_back(given.junit))
+    experiment::write_text(given.junit, junit_report(command, nothing, "parley did not finish"));
   const std::optional<std::filesystem::path> asked = command.json;
   const std::unique_ptr<FILE, int (*)(FILE*)> scratch(std::tmpfile(), &std::fclose);
   if (scratch == nullptr) throw EnvironmentError("cannot make a temporary file for --junit");
   const std::filesystem::path json =
       asked && can_be_read_back(*asked) ? asked->string() : fmt::format("/proc/self/fd/{}", fileno(scratch.get()));
   command.json = json;
-  int status = kExitUnusable;
+  int status = experiment::kExitUnusable;
   try {
     status = verb();
   } catch (const std::exception& error) {
-    write_text(given.junit, junit_report(command, nothing, error.what()));
+    experiment::write_text(given.junit, junit_report(command, nothing, error.what()));
     throw;
   }
-  return status_after_storing(static_cast<ExitStatus>(status), [&] {
+  return status_after_storing(static_cast<experiment::ExitStatus>(status), [&] {
     const nlohmann::json result = nlohmann::json::parse(std::ifstream(json), nullptr, false);
-    const bool is_whole = result.is_object() && status != kExitUnusable;
-    write_text(given.junit, junit_report(command, result.is_object() ? result : nothing,
-                                         is_whole ? "" : "see the standard error of parley"));
-    if (asked && asked != json && result.is_object()) write_text(*asked, faults::write_json(result, 2) + "\n");
+    const bool is_whole = result.is_object() && status != experiment::kExitUnusable;
+    experiment::write_text(given.junit, junit_report(command, result.is_object() ? result : nothing,
+                                                     is_whole ? "" : "see the standard error of parley"));
+    if (asked && asked != json && result.is_object())
+      experiment::write_text(*asked, support::write_json(result, 2) + "\n");
   });
 }
 

@@ -35,7 +35,7 @@ bool takes_files(const std::filesystem::path& folder) {
 bool takes_text(const std::filesystem::path& file) {
   std::error_code error;
   if (!std::filesystem::exists(file, error)) return takes_files(file.parent_path());
-  if (faults::is_idle_pipe(file)) return false;
+  if (support::is_idle_pipe(file)) return false;
   return !std::filesystem::is_directory(file, error) && access(file.c_str(), W_OK) == 0;
 }
 
@@ -49,7 +49,7 @@ bool takes_certificates(const std::filesystem::path& path) {
 void check_outputs(const Command& command) {
   if (command.out_given && !takes_files(command.out))
     throw EnvironmentError("cannot make the folder " + command.out.string() + ": choose another with --out");
-  const VerifyCommand& given = command.own<VerifyCommand>();
+  const verbs::VerifyCommand& given = command.own<verbs::VerifyCommand>();
   if (!given.certificate.empty() && !takes_certificates(given.certificate))
     throw EnvironmentError("cannot write to " + given.certificate.string() + ": choose another with --certificate");
   if (command.json && command.json != "-" && !takes_text(*command.json))

@@ -7,8 +7,8 @@
 namespace parley::cli {
 
 // May start the program again, so it comes before threads, MPI and any output.
-void prepare_source_tools(const Command& command, const SourceCommand& given);
+void prepare_source_tools(const Command& command, const targets::SourceCommand& given);
 
-void load_source(const Command& command, const SourceCommand& given);
+void load_source(const Command& command, const targets::SourceCommand& given);
 
 }  // namespace parley::cli

@@ -4,11 +4,11 @@
 #include "support/document_file.hpp"
 #include "support/place.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
-using faults::kMostWhole;
-using faults::Place;
-using faults::read_file;
-using faults::read_json_file;
+using support::kMostWhole;
+using support::Place;
+using support::read_file;
+using support::read_json_file;
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

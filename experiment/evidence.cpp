@@ -7,7 +7,7 @@
 #include "experiment/scope.hpp"
 #include "support/lenient_json.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 constexpr const char* kSetAsideMember = "not_checked";
@@ -144,4 +144,4 @@ std::vector<std::string> gap_lines_in(const nlohmann::json& result) {
   return lines;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

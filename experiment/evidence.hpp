@@ -7,7 +7,7 @@
 #include "experiment/result.hpp"
 #include "protocols/core/property.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Turns `holds` into `unknown`, with the reason, if the property needs evidence and no run had any.
 void require_evidence(const PropertyInfo& property, bool is_tested, PropertyVerdict& verdict);
@@ -47,4 +47,4 @@ std::vector<std::string> gap_lines(const VerbResult& result);
 // The same for any JSON object.
 std::vector<std::string> gap_lines_in(const nlohmann::json& result);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

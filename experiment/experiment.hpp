@@ -17,7 +17,7 @@
 #include "faults/plan.hpp"
 #include "net/sim/options.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 struct ExploreSection {
   std::optional<std::uint64_t> faulty;      // any so many servers are Byzantine; none: those of the fault plan
@@ -153,4 +153,9 @@ Experiment parse_experiment_text(std::string_view text, const std::filesystem::p
 // The same for a document that is not in a file of its own (a trace's header); `name` is used in errors.
 Experiment parse_experiment(nlohmann::json document, const std::filesystem::path& name);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment
+
+// Most folders use it.
+namespace parley {
+using experiment::Experiment;
+}  // namespace parley

@@ -5,7 +5,7 @@
 #include <fnmatch.h>
 #include <fstream>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 nlohmann::json header_of_trace(const std::filesystem::path& file) {
   std::string line;
@@ -35,4 +35,4 @@ std::vector<std::filesystem::path> files_named(const std::filesystem::path& fold
   return files;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

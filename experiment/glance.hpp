@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // The object in the first line of a file, as a trace has one; else null. It leaves pipes unread.
 nlohmann::json header_of_trace(const std::filesystem::path& file);
@@ -22,4 +22,4 @@ std::vector<std::filesystem::path> files_named(const std::filesystem::path& fold
 
 // The journals in a folder, by name.
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

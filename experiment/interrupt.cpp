@@ -8,7 +8,7 @@
 
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -69,7 +69,7 @@ bool was_signalled() {
   return received != 0;
 }
 
-DeadlinePause::DeadlinePause() : seconds_left_(seconds_left()) {
+experiment::DeadlinePause() : seconds_left_(seconds_left()) {
   deadline = std::chrono::steady_clock::time_point::max();
 }
 
@@ -77,7 +77,7 @@ DeadlinePause::~DeadlinePause() {
   if (seconds_left_) set_deadline(*seconds_left_);
 }
 
-StopRelay::StopRelay(const std::atomic<bool>& flag)
+experiment::StopRelay(const std::atomic<bool>& flag)
     : watcher_([&flag, source = source_](const std::stop_token& over) mutable {
         constexpr auto kPause = std::chrono::milliseconds(10);
         std::mutex mutex;
@@ -87,7 +87,7 @@ StopRelay::StopRelay(const std::atomic<bool>& flag)
         if (flag) source.request_stop();
       }) {}
 
-EndsAtOnce::EndsAtOnce() {
+experiment::EndsAtOnce() {
   ++at_once;
 }
 
@@ -106,7 +106,7 @@ std::optional<double> seconds_left() {
   return std::chrono::duration<double>(end - std::chrono::steady_clock::now()).count();
 }
 
-Deadline::Deadline(double seconds) {
+experiment::Deadline(double seconds) {
   if (seconds <= 0) return;
   set_deadline(seconds);
   watcher_ = std::thread([this] {
@@ -128,4 +128,4 @@ Deadline::~Deadline() {
   if (watcher_.joinable()) watcher_.join();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -12,7 +12,7 @@
 #include <stop_token>
 #include <thread>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // The flag, which lives as long as the program. The first call starts the waiting thread; make it before other threads
 // start, for they inherit which signals are blocked.
@@ -76,4 +76,4 @@ class Deadline {
   std::thread watcher_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

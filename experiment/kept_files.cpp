@@ -11,7 +11,7 @@
 #include "support/error.hpp"
 #include "support/privacy.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 constexpr const char* kEarlierMark = ".parley";
@@ -117,4 +117,4 @@ std::vector<std::filesystem::path> files_of_trace(const std::filesystem::path& t
   return {trace, stem + ".html", stem + ".scenario", stem + ".edn"};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 struct VerbResult;
 
@@ -36,4 +36,4 @@ std::vector<std::filesystem::path> findings_below(const std::filesystem::path& f
 // For NAME.trace.jsonl: that file, and the names of its page, scenario and history.
 std::vector<std::filesystem::path> files_of_trace(const std::filesystem::path& trace);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -12,7 +12,7 @@
 #include "support/contained_step.hpp"
 #include "support/resources.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -70,4 +70,4 @@ void fail_steps_that_overallocate() {
   });
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Memory of this machine, or of the part of it that this program may have (a control group); 0 when unknown.
 std::uint64_t memory_bytes();
@@ -17,4 +17,4 @@ void end_when_memory_is_full();
 // with a length that a Byzantine process chose, gets std::bad_alloc instead, and so becomes a finding.
 void fail_steps_that_overallocate();
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -7,7 +7,7 @@
 #include "experiment/evidence.hpp"
 #include "experiment/scope.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 Gravity gravity_of(const PropertyVerdict& verdict, MergedParts parts) {
   const bool is_sample = parts == MergedParts::kSamples;
@@ -53,4 +53,4 @@ void merge_repeated_verdicts(VerbResult& result) {
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -3,7 +3,7 @@
 
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 enum class MergedParts : std::uint8_t {
   kClaims,  // such as the points of a sweep: each must hold by itself
@@ -25,4 +25,4 @@ void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult&
 // Where several checks of one run judged a property, keeps the gravest verdict, with the notes of all that agree.
 void merge_repeated_verdicts(VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -12,7 +12,7 @@
 #include <mpi.h>
 #endif
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -119,4 +119,4 @@ Ranks* ranks() {
   return joined.get();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

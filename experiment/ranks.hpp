@@ -11,7 +11,7 @@
 #include "checker/explore/peers.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // All calls but rank(), size(), here() and cores() are collective: every rank makes the same ones in the same order,
 // from one thread.
@@ -56,4 +56,4 @@ auto on_all_ranks(Step step) {
   return *std::move(done);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

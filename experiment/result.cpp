@@ -12,7 +12,7 @@
 #include "support/privacy.hpp"
 #include "support/streams.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -154,12 +154,12 @@ std::vector<std::filesystem::path> store(const VerbResult& result, const std::fi
     paths.push_back(folder / kept.name);
     write_text(paths.back(), kept.text);
   }
-  if (json_file) write_text(*json_file, faults::write_json(to_json(result), 2) + "\n");
+  if (json_file) write_text(*json_file, support::write_json(to_json(result), 2) + "\n");
   return paths;
 }
 
 void write_text(const std::filesystem::path& path, const std::string& text) {
-  if (path == "-") return say_text(text);
+  if (path == "-") return support::say_text(text);
   if (path.has_parent_path()) make_folder(path.parent_path());
   std::ofstream out = support::open_output(path);
   out << text;
@@ -176,4 +176,4 @@ std::uint64_t peak_rss_bytes() {
   return static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -17,7 +17,7 @@
 #include "protocols/core/property.hpp"
 #include "protocols/core/verdict.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // What a verdict rests on. Code decides by this, never by the words of a note. Journals hold the numbers.
 enum class VerdictReason : std::uint8_t {
@@ -124,4 +124,10 @@ void write_text(const std::filesystem::path& path, const std::string& text);
 // Of this process, from the operating system.
 std::uint64_t peak_rss_bytes();
 
-}  // namespace parley::cli
+}  // namespace parley::experiment
+
+// Most folders use these.
+namespace parley {
+using experiment::PropertyVerdict;
+using experiment::VerbResult;
+}  // namespace parley

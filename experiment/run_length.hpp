@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // The run ends at the first of these.
 struct RunLength {
@@ -11,4 +11,4 @@ struct RunLength {
   std::uint64_t operations = 0;  // completed by all nodes together; 0: no limit
 };
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -5,7 +5,7 @@
 
 #include "support/lenient_json.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 struct ScopePart {
@@ -74,4 +74,4 @@ std::vector<std::string> scope_lines_in(const nlohmann::json& result) {
   return lines;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

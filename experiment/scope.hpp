@@ -4,7 +4,7 @@
 #include "experiment/result.hpp"
 #include "net/world/scope.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // An item that the result has already stays as it is.
 void add_scope(const world::Scope& scope, VerbResult& result);
@@ -16,4 +16,4 @@ std::vector<std::string> scope_lines_in(const nlohmann::json& result);
 // A fault is off if it is in every part. An item that is not the same in all parts says that it varies.
 void merge_scope(const VerbResult& one, VerbResult& all);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

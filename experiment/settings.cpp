@@ -6,7 +6,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 using nlohmann::json;
@@ -42,7 +42,7 @@ void apply_setting(json& document, const std::string& setting) {
     throw InputError("--set", setting, "expected a path to a member that is there or can be added");
   };
   const auto levels = std::count(setting.begin(), setting.begin() + static_cast<std::ptrdiff_t>(equals), '/');
-  if (levels > faults::kDeepestDocument || faults::nests_deeper_than(text, faults::kDeepestDocument)) refuse();
+  if (levels > support::kDeepestDocument || support::nests_deeper_than(text, support::kDeepestDocument)) refuse();
   try {
     static_cast<void>(json(setting).dump());  // throws where it is no UTF-8
     json value = json::parse(text, nullptr, false);
@@ -55,4 +55,4 @@ void apply_setting(json& document, const std::string& setting) {
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Without a leading slash.
 std::string path_of_setting(const std::string& setting);
@@ -18,4 +18,4 @@ struct Experiment;
 // Campaigns neither draw what the command line has set, nor let the file's attack/parameters replace it.
 Experiment with_pins(Experiment experiment, const std::vector<std::string>& settings);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

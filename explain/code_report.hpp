@@ -38,7 +38,7 @@ struct Suspect {
 struct ShownStep {
   std::size_t step = 0;
   std::string event;
-  std::vector<Difference> changes;
+  std::vector<traces::Difference> changes;
   std::vector<std::string> outputs;
 };
 

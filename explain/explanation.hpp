@@ -23,7 +23,7 @@ struct Fact {
   std::optional<std::size_t> step;
   std::string text;
   std::string value = {};
-  std::vector<Difference> differences = {};
+  std::vector<traces::Difference> differences = {};
   bool is_contrast = false;  // the differences are between two values, and no change of one
 };
 
@@ -50,9 +50,9 @@ struct Explanation {
   std::vector<Section> sections;
   std::vector<std::size_t> key_steps;  // those in which the violation shows, ascending
   std::vector<Tampering> tamperings;   // by step
-  std::optional<Cycle> cycle;
+  std::optional<traces::Cycle> cycle;
   CodeReport code = {};
-  std::shared_ptr<const TypedValues> typed = {};  // null unless the trace was re-executed
+  std::shared_ptr<const traces::TypedValues> typed = {};  // null unless the trace was re-executed
 };
 
 // Re-executes the trace if its protocol is available, and otherwise says so and uses the recorded texts alone.
@@ -66,7 +66,7 @@ void add_code(const world::Trace& trace, Explanation& explanation);
 Explanation explain_recorded(const world::Trace& trace, const std::string& property);
 
 // Of a message that was altered.
-std::vector<Difference> differences_of(const Tampering& tampering, const TypedValues* typed = nullptr);
+std::vector<traces::Difference> differences_of(const Tampering& tampering, const traces::TypedValues* typed = nullptr);
 
 // As in "sends p1, p2 an altered Vote".
 std::string describe(const Tampering& tampering);

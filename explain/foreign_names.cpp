@@ -101,7 +101,7 @@ std::optional<world::Trace> without_internals(const world::Trace& trace) {
   for (world::TraceStep& step : shown.steps)
     for (const world::TraceSend& send : step.sends)
       if (send.to && !arrived.contains({step.process, send.sequence}))
-        step.outputs.push_back(std::string(body_type(send.text)) + " does not reach " +
+        step.outputs.push_back(std::string(traces::body_type(send.text)) + " does not reach " +
                                with_names(trace, process_names(*send.to)));
   return shown;
 }
@@ -121,7 +121,7 @@ void use_own_names(const world::Trace& trace, Explanation& explanation) {
     section.title = with_names(trace, section.title);
     for (Fact& fact : section.facts) {
       fact.text = with_names(trace, fact.text);
-      fact.value = with_body_type(fact.value);
+      fact.value = traces::with_body_type(fact.value);
     }
   }
 }

@@ -44,8 +44,8 @@ void TamperingLog::compare(std::size_t step, std::uint32_t sender, const std::ve
         mails[to].sent.push_back(&send);
   for (auto& [to, mail] : mails) {
     for (const world::TraceSend* send : mail.sent) {
-      const world::TraceSend* original =
-          take_send(mail.honest, [&](const auto* other) { return kind_of(other->text) == kind_of(send->text); });
+      const world::TraceSend* original = take_send(
+          mail.honest, [&](const auto* other) { return traces::kind_of(other->text) == traces::kind_of(send->text); });
       note(sender, to, {step, {to}, original == nullptr ? "" : original->text, send->text, send->sequence});
     }
     for (const world::TraceSend* send : mail.honest) note(sender, to, {step, {to}, send->text, ""});
@@ -79,18 +79,18 @@ const Tampering* tampering_behind(const std::vector<Tampering>& tamperings, cons
   return nullptr;
 }
 
-std::vector<Difference> differences_of(const Tampering& tampering, const TypedValues* typed) {
+std::vector<traces::Difference> differences_of(const Tampering& tampering, const traces::TypedValues* typed) {
   if (tampering.honest.empty() || tampering.sent.empty()) return {};
-  ValueTable values(typed);
-  const ValueId honest = values.add(tampering.honest);
+  traces::ValueTable values(typed);
+  const traces::ValueId honest = values.add(tampering.honest);
   return values.compare(honest, values.add(tampering.sent), kValueWidth);
 }
 
 std::string describe(const Tampering& tampering) {
   const std::string to = process_names(tampering.to);
-  if (tampering.sent.empty()) return fmt::format("withholds {} from {}", kind_of(tampering.honest), to);
+  if (tampering.sent.empty()) return fmt::format("withholds {} from {}", traces::kind_of(tampering.honest), to);
   const char* how = !tampering.honest.empty() ? "an altered" : tampering.is_late ? "a delayed" : "an extra";
-  return fmt::format("sends {} {} {}", to, how, kind_of(tampering.sent));
+  return fmt::format("sends {} {} {}", to, how, traces::kind_of(tampering.sent));
 }
 
 std::string process_names(const std::vector<std::uint32_t>& processes) {

@@ -25,15 +25,15 @@ constexpr std::uint64_t kMostChanges = 64;
 // An object of a plan, and the bound of the processes named in it.
 class Fault {
  public:
-  Fault(const Place& place, std::uint32_t process_count) : place_(place), process_count_(process_count) {}
+  Fault(const support::Place& place, std::uint32_t process_count) : place_(place), process_count_(process_count) {}
 
-  const Place& place() const { return place_; }
+  const support::Place& place() const { return place_; }
   // The same object, which may have no other members than these.
   const Fault& only(std::initializer_list<std::string_view> members) const {
     place_.only(members);
     return *this;
   }
-  Fault at(const Place& place) const { return {place, process_count_}; }
+  Fault at(const support::Place& place) const { return {place, process_count_}; }
 
   std::uint64_t whole(std::string_view member, std::uint64_t least, std::uint64_t most) const {
     return place_.require(member).whole(least, most);
@@ -45,54 +45,54 @@ class Fault {
   }
   // A probability as thousandths, rounded; above 0 stays above 0.
   Chance chance(std::uint32_t otherwise, std::string_view member = "probability") const {
-    const std::optional<Place> probability = place_.find(member);
+    const std::optional<support::Place> probability = place_.find(member);
     if (!probability) return {otherwise};
     const double value = probability->probability();
     return {value == 0 ? 0 : static_cast<std::uint32_t>(std::max(1L, std::lround(value * 1000)))};
   }
   bool flag(std::string_view member) const {
-    const std::optional<Place> place = place_.find(member);
+    const std::optional<support::Place> place = place_.find(member);
     return place && place->flag();
   }
   // Which of the names it is; 0 when it is absent.
   std::uint8_t choice(std::string_view member, std::initializer_list<std::string_view> names) const {
-    const std::optional<Place> place = place_.find(member);
+    const std::optional<support::Place> place = place_.find(member);
     return place ? static_cast<std::uint8_t>(place->one_of(names)) : std::uint8_t{0};
   }
   SecondFace second_face() const {
-    const std::optional<Place> face = place_.find("second_face");
+    const std::optional<support::Place> face = place_.find("second_face");
     return face && face->one_of({"rename", "config"}) == 1 ? SecondFace::kConfig : SecondFace::kRename;
   }
   ProcessId process(std::string_view member = "process") const { return to_process(place_.require(member)); }
   std::optional<ProcessSet> processes(std::string_view member) const {
     if (!place_.has(member)) return std::nullopt;
     ProcessSet set;
-    for (const Place& element : list(member)) set.insert(to_process(element));
+    for (const support::Place& element : list(member)) set.insert(to_process(element));
     return set;
   }
   std::vector<std::string> texts(std::string_view member) const {
     std::vector<std::string> texts;
-    for (const Place& element : list(member)) texts.push_back(element.text());
+    for (const support::Place& element : list(member)) texts.push_back(element.text());
     return texts;
   }
   std::vector<std::uint64_t> wholes(std::string_view member) const {
     std::vector<std::uint64_t> values;
-    for (const Place& element : list(member)) values.push_back(element.whole(0, kMost64));
+    for (const support::Place& element : list(member)) values.push_back(element.whole(0, kMost64));
     return values;
   }
   // The elements of a list, none when it is absent.
-  std::vector<Place> list(std::string_view member) const {
-    const std::optional<Place> place = place_.find(member);
-    return place ? place->elements() : std::vector<Place>();
+  std::vector<support::Place> list(std::string_view member) const {
+    const std::optional<support::Place> place = place_.find(member);
+    return place ? place->elements() : std::vector<support::Place>();
   }
 
  private:
-  ProcessId to_process(const Place& place) const {
+  ProcessId to_process(const support::Place& place) const {
     if (process_count_ == 0) place.fail("expected no process, as there is none");
     return ProcessId{static_cast<std::uint32_t>(place.whole(0, process_count_ - 1))};
   }
 
-  Place place_;
+  support::Place place_;
   std::uint32_t process_count_;
 };
 
@@ -197,7 +197,7 @@ StrategySpec read_mutate(const Fault& fault) {
 StrategySpec read_protocol_attack(const Fault& fault) {
   fault.only({"type", "attack", "parameters"});
   ProtocolAttack spec{fault.place().require("attack").text(), {}};
-  if (const std::optional<Place> parameters = fault.place().find("parameters"))
+  if (const std::optional<support::Place> parameters = fault.place().find("parameters"))
     for (const auto& [name, place] : parameters->members()) spec.parameters.emplace_back(name, place.whole(0, kMost64));
   return spec;
 }
@@ -230,7 +230,7 @@ constexpr StrategyReader kReaders[] = {
 };
 
 StrategySpec read_strategy(const Fault& fault) {
-  const Place type = fault.place().require("type");
+  const support::Place type = fault.place().require("type");
   const std::string name = type.text();
   std::vector<std::string_view> known;
   for (const StrategyReader& reader : kReaders) {
@@ -245,7 +245,7 @@ ByzantineFault read_byzantine(const Fault& fault) {
   ByzantineFault read{fault.process(), {}};
   if (fault.place().has("from_tick")) read.from_tick = Ticks{fault.whole("from_tick", 0, kMost32)};
   std::size_t faces = 0;
-  for (const Place& place : fault.place().require("strategies").elements()) {
+  for (const support::Place& place : fault.place().require("strategies").elements()) {
     read.strategies.push_back(read_strategy(fault.at(place)));
     if (is_two_faced(read.strategies.back()) && ++faces > 1)
       place.fail("expected at most one equivocate or twins strategy per process");
@@ -275,7 +275,7 @@ class CrashCheck {
  public:
   explicit CrashCheck(const ProcessSet& byzantine) : byzantine_(byzantine) {}
 
-  void operator()(const CrashFault& crash, const Place& place) {
+  void operator()(const CrashFault& crash, const support::Place& place) {
     if (byzantine_.contains(crash.process))
       place.fail_at("process", "expected a process that is not Byzantine (its strategies can crash it)");
     const auto [last, is_first] = restarts_.try_emplace(crash.process, crash.restart_at_tick);
@@ -293,21 +293,21 @@ class CrashCheck {
 
 FaultPlan read_fault_plan(const nlohmann::json& document, std::string_view file, std::string_view path,
                           std::uint32_t process_count) {
-  const Fault whole(Place(document, std::string(file), std::string(path)), process_count);
+  const Fault whole(support::Place(document, std::string(file), std::string(path)), process_count);
   whole.only({"byzantine", "crashes", "pauses"});
   FaultPlan plan;
   ProcessSet named;
-  for (const Place& place : whole.list("byzantine")) {
+  for (const support::Place& place : whole.list("byzantine")) {
     plan.byzantine.push_back(read_byzantine(whole.at(place)));
     if (!named.insert(plan.byzantine.back().process))
       place.fail_at("process", "expected each process once, this one is named before");
   }
   CrashCheck check_crash(named);
-  for (const Place& place : whole.list("crashes")) {
+  for (const support::Place& place : whole.list("crashes")) {
     plan.crashes.push_back(read_crash_fault(whole.at(place)));
     check_crash(plan.crashes.back(), place);
   }
-  for (const Place& place : whole.list("pauses")) plan.pauses.push_back(read_pause(whole.at(place)));
+  for (const support::Place& place : whole.list("pauses")) plan.pauses.push_back(read_pause(whole.at(place)));
   return plan;
 }
 

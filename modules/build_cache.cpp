@@ -16,7 +16,7 @@
 #include "support/document_file.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 namespace fs = std::filesystem;
@@ -79,7 +79,7 @@ std::vector<std::string> parse_dependencies(std::string_view rule) {
   return files;
 }
 
-BuildCache::BuildCache(const fs::path& movable) : folder_(cache_folder()), movable_(movable / "") {
+modules::BuildCache(const fs::path& movable) : folder_(cache_folder()), movable_(movable / "") {
   if (!fs::exists(folder_)) {
     fs::create_directories((folder_ / "").parent_path().parent_path());
     mkdir(folder_.c_str(), S_IRWXU);
@@ -114,7 +114,7 @@ void BuildCache::publish(const std::string& draft_name, const std::string& name,
 
 fs::path BuildCache::write(const std::string& name, std::string_view text) const {
   if (!fs::exists(entry(name))) {
-    write_text(draft("text"), std::string(text));
+    experiment::write_text(draft("text"), std::string(text));
     publish("text", name);
   }
   return entry(name);
@@ -160,7 +160,7 @@ BuildCache::Object BuildCache::identify(const std::string& key, std::vector<std:
 BuildCache::Object BuildCache::find_object(const std::string& key, const std::vector<std::string>& search_path) const {
   if (!fs::exists(entry(key + ".read"))) return {};
   std::vector<std::string> consulted;
-  Object object = identify(key, read_paths(faults::read_file(entry(key + ".read"))), search_path, consulted);
+  Object object = identify(key, read_paths(support::read_file(entry(key + ".read"))), search_path, consulted);
   if (!fs::exists(object.file)) return {};
   return object;
 }
@@ -168,7 +168,7 @@ BuildCache::Object BuildCache::find_object(const std::string& key, const std::ve
 BuildCache::Object BuildCache::keep_object(const std::string& key, fs::file_time_type started,
                                            const std::vector<std::string>& search_path) const {
   std::vector<std::string> consulted;
-  Object object = identify(key, parse_dependencies(faults::read_file(draft(key + ".d"))), search_path, consulted);
+  Object object = identify(key, parse_dependencies(support::read_file(draft(key + ".d"))), search_path, consulted);
   const std::string name = object.file.filename();
   if (name.empty()) return {};
   // After hashing, so that no edit falls between the check and the digest. Later times come from a skewed clock.
@@ -178,7 +178,7 @@ BuildCache::Object BuildCache::keep_object(const std::string& key, fs::file_time
   // Two copies of a folder make objects that are equally good, but each fits only its own notes. So the first stays.
   if (fs::exists(draft(key + ".gcno"))) publish(key + ".gcno", digest_of_file(draft(key + ".o")) + ".gcno");
   publish(key + ".o", name, false);
-  write_text(draft(key + ".read"), list_paths(object.inputs));
+  experiment::write_text(draft(key + ".read"), list_paths(object.inputs));
   publish(key + ".read", key + ".read");
   return object;
 }
@@ -188,8 +188,8 @@ fs::path BuildCache::notes_of(const Object& object) const {
 }
 
 fs::file_time_type BuildCache::now() const {
-  write_text(draft("clock"), "\n");
+  experiment::write_text(draft("clock"), "\n");
   return fs::last_write_time(draft("clock"));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

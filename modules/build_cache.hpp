@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::modules {
 
 std::string digest_of(const std::vector<std::string>& parts);
 // Of its content. Throws EnvironmentError.
@@ -62,4 +62,4 @@ class BuildCache {
   std::string movable_;  // empty, or with a final slash
 };
 
-}  // namespace parley::cli
+}  // namespace parley::modules

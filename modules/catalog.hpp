@@ -8,7 +8,7 @@
 #include "models/maps/projection.hpp"
 #include "protocols/core/study.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct ProtocolSummary {
   std::string_view name;
@@ -48,4 +48,4 @@ constexpr StudySummary summarize_study(std::string_view family) {
 std::vector<ProtocolSummary> protocol_summaries();
 std::span<const StudySummary> study_summaries();
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct Catalog;
 struct ProtocolModule;
@@ -22,4 +22,4 @@ struct ModuleExport {
   const Catalog* catalog = nullptr;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -5,7 +5,7 @@
 
 #include "support/check.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 template <class... Arguments>
@@ -15,18 +15,18 @@ template <class... Arguments>
 }
 
 }  // namespace
-}  // namespace parley::cli
+}  // namespace parley::modules
 
 // NOLINTBEGIN(*-reserved-identifier,cert-dcl*,readability-*,*-std-namespace-modification,misc-use-internal-linkage)
 extern "C" void __assert_fail(const char* condition, const char* file, unsigned line, const char* function) noexcept {
   parley::leave_contained_code(condition, file, static_cast<int>(line));
-  parley::cli::fail_as_usual("__assert_fail", condition, file, line, function);
+  parley::modules::fail_as_usual("__assert_fail", condition, file, line, function);
 }
 
 namespace std {
 void __glibcxx_assert_fail(const char* file, int line, const char* function, const char* condition) noexcept {
   parley::leave_contained_code(condition == nullptr ? "" : condition, file == nullptr ? "" : file, line);
-  parley::cli::fail_as_usual("_ZSt21__glibcxx_assert_failPKciS0_S0_", file, line, function, condition);
+  parley::modules::fail_as_usual("_ZSt21__glibcxx_assert_failPKciS0_S0_", file, line, function, condition);
 }
 }  // namespace std
 // NOLINTEND(*-reserved-identifier,cert-dcl*,readability-*,*-std-namespace-modification,misc-use-internal-linkage)

@@ -6,7 +6,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 // Without the padding at its end, in which [[no_unique_address]] lets the next field lie.
@@ -59,4 +59,4 @@ void check_field_lists(const ProtocolTable& table) {
   for (const reflect::ValueOps& value : table.values) check_within(*value.type, table.facts.name, seen);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -4,9 +4,9 @@
 
 #include "protocols/core/erased.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 // Throws InputError if a class among the protocol's types has such a field.
 void check_field_lists(const ProtocolTable& table);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -12,7 +12,7 @@
 #include "net/sim/simulation.hpp"
 #include "support/contain.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 using Simulator = std::function<sim::RunResult(const sim::Options&)>;
 
@@ -85,4 +85,4 @@ Simulator specialized_simulator(const ErasedConfig& config, const faults::FaultP
 template <Process P>
 inline constexpr HotLoops kHotLoops{&specialized_simulator<P>};
 
-}  // namespace parley::cli
+}  // namespace parley::modules

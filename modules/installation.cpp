@@ -9,7 +9,7 @@
 #include "modules/toolchain.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 std::atomic<bool> build_notes_silenced{false};
@@ -26,7 +26,7 @@ Installation read_installation() {
   Installation found;
   found.library = std::filesystem::canonical(self.dli_fname);
   const std::filesystem::path folder = found.library.parent_path();
-  const nlohmann::json document = read_json_file(folder / "parley.json");
+  const nlohmann::json document = support::read_json_file(folder / "parley.json");
   const Place root(document, folder / "parley.json");
   found.modules = folder / "modules";
   found.data = (folder / root.require("data").text()).lexically_normal();
@@ -106,4 +106,4 @@ void silence_build_notes() {
   build_notes_silenced = true;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

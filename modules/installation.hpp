@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct Installation {
   std::filesystem::path library;
@@ -43,4 +43,4 @@ std::string file_identity(const std::filesystem::path& file);
 void note_build(const std::string& text);
 void silence_build_notes();
 
-}  // namespace parley::cli
+}  // namespace parley::modules

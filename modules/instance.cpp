@@ -9,7 +9,7 @@
 #include "experiment/readers/bounds_reader.hpp"
 #include "experiment/readers/extensions_reader.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 namespace {
 
@@ -41,8 +41,8 @@ void check_property_names(const Experiment& experiment, std::span<const Property
   for (std::size_t index = 0; index < experiment.properties.size(); ++index)
     check_name(experiment, fmt::format("{}/{}", experiment.properties_path, index), experiment.properties[index],
                known);
-  check_progress_bounds(experiment, properties);
-  check_corruption_event(experiment, properties);
+  experiment::check_progress_bounds(experiment, properties);
+  experiment::check_corruption_event(experiment, properties);
 }
 
 void refuse(const Experiment& experiment, const std::optional<ConfigProblem>& problem) {
@@ -77,4 +77,4 @@ PropertySet wanted_of(const Experiment& experiment, std::span<const PropertyInfo
   return wanted;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -16,7 +16,7 @@
 #include "protocols/core/property.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 namespace instance_detail {
 
@@ -35,8 +35,8 @@ void leave_out(PropertySet unpromised, std::span<const PropertyInfo> properties,
 // The protocol's own parameters. Throws InputError.
 template <Process P>
 typename P::Config honest_config(const Experiment& experiment) {
-  const auto read = [&](const ParameterType& type, void* object) {
-    parameters_detail::read_object(experiment.parameters(), type, object, true);
+  const auto read = [&](const experiment::ParameterType& type, void* object) {
+    experiment::parameters_detail::read_object(experiment.parameters(), type, object, true);
   };
   const ConfigSource source{experiment.n, experiment.t, experiment.network.topology, read};
   typename P::Config config;
@@ -94,4 +94,4 @@ Verdict judge_replay(const PropertyInfo& property, std::size_t index, const Foun
 bool is_wanted(const Experiment& experiment, std::string_view property);
 PropertySet wanted_of(const Experiment& experiment, std::span<const PropertyInfo> properties);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -12,7 +12,7 @@
 #include "modules/tool.hpp"
 #include "support/environment.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 // The system's libraries are large, and change only through packages, which keep a file's date. A user's own may be
@@ -62,4 +62,4 @@ std::string digest_of_libraries(const std::filesystem::path& file) {
   return digest_of(identities);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -9,7 +9,7 @@
 
 #include "support/function_ref.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 // As a shell finds it. Empty if it is not on the path.
 std::filesystem::path program_on_path(const std::string& program);
@@ -25,4 +25,4 @@ std::string digest_of_libraries(const std::filesystem::path& file);
 nlohmann::json with_digests_of_files(nlohmann::json document, FunctionRef<std::string(const std::string&)> digest);
 nlohmann::json with_digests_of_files(nlohmann::json document);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

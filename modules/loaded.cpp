@@ -19,7 +19,7 @@
 #include "modules/system_calls.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 struct LoadedProtocol {
@@ -230,4 +230,4 @@ const StudyEntry& find_study(const Experiment& experiment) {
       fmt::format("expected one of {}, found \"{}\"", fmt::join(known, ", "), experiment.protocol));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -7,9 +7,12 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli {
-
+namespace parley::experiment {
 struct Experiment;
+}  // namespace parley::experiment
+
+namespace parley::modules {
+
 struct ProtocolModule;
 
 // Loads the user's protocol, which replaces a built-in one of the same name. Throws InputError.
@@ -30,7 +33,7 @@ std::string_view user_protocol();
 // Null if there is none.
 const ProtocolModule* module_named(std::string_view name);
 // Throws InputError at /protocol, naming the known ones.
-const ProtocolModule& find_module(const Experiment& experiment);
+const ProtocolModule& find_module(const experiment::Experiment& experiment);
 
 // The arguments that make a child process load the same user module.
 std::vector<std::string> user_module_arguments();
@@ -45,4 +48,4 @@ std::string code_identity(std::string_view protocol);
 // digest_of_libraries() of a user's module or program; empty for any other protocol.
 std::string libraries_of_protocol(std::string_view protocol);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -3,7 +3,7 @@
 
 #include "protocols/core/process.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 // For protocol_module.cpp.in.
 struct NoMember {};
@@ -62,4 +62,4 @@ constexpr bool has_required_members() {
   return true;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

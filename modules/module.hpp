@@ -19,7 +19,7 @@ namespace parley {
 struct Refinement;
 }
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct HotLoops;
 
@@ -33,7 +33,7 @@ struct ConfigSource {  // NOLINT(cppcoreguidelines-pro-type-member-init): refere
   std::uint32_t n;
   std::uint64_t t;
   const Topology& topology;
-  FunctionRef<void(const ParameterType&, void* config)> read_parameters;
+  FunctionRef<void(const experiment::ParameterType&, void* config)> read_parameters;
 };
 
 struct ProtocolModule {
@@ -61,7 +61,7 @@ typename P::Config configure(const ConfigSource& source) {
   config.n = source.n;
   if constexpr (requires { config.t; }) config.t = static_cast<decltype(config.t)>(source.t);
   if constexpr (requires { config.topology; }) config.topology = source.topology;
-  source.read_parameters(ParameterDescription<typename P::Config>::kType, &config);
+  source.read_parameters(experiment::ParameterDescription<typename P::Config>::kType, &config);
   return config;
 }
 
@@ -106,4 +106,4 @@ constexpr ProtocolModule describe_module(std::string_view family, const HotLoops
 // The module of a protocol that is already loaded.
 const ProtocolModule& loaded_module(std::string_view name);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -5,11 +5,11 @@
 #include "modules/module.hpp"
 #include "protocols/core/print.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 nlohmann::json parameters_in_effect(const Experiment& store) {
   nlohmann::json all = store.parameters().json();
-  const auto add_defaults = [&](const ParameterType& type, void* config) {
+  const auto add_defaults = [&](const experiment::ParameterType& type, void* config) {
     std::vector<std::uint32_t> offsets(type.names.size());
     type.offsets(config, offsets.data());
     for (std::size_t at = 0; at < offsets.size(); ++at) {
@@ -31,4 +31,4 @@ double retry_seconds(const Experiment& store) {
   return ticks.get<double>() * static_cast<double>(store.deploy.tick_ms) / 1000;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -5,7 +5,7 @@
 #include "modules/installation.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 const Plugin& load_plugin(const std::string& name) {
   void* handle = dlopen(built_in_module("plugin_" + name).c_str(), RTLD_NOW | RTLD_LOCAL);
@@ -15,4 +15,4 @@ const Plugin& load_plugin(const std::string& name) {
   return **static_cast<const Plugin* const*>(table);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct Plugin {};
 
@@ -18,4 +18,4 @@ const Table& plugin() {
   return table;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -3,7 +3,7 @@
 #include "modules/module.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 struct OfferedProbe {
@@ -43,4 +43,4 @@ FoundProbe probe_of(std::string_view protocol) {
   return {offered.probe.get(), offered.why_none};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -8,7 +8,7 @@
 
 #include "checker/campaign/probe/probe.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct FoundProbe {
   faults::Probe* probe = nullptr;
@@ -22,4 +22,4 @@ void offer_probe(const ProtocolTable& table, const faults::ReportedCode& reporte
 // REQUIRES: the protocol is loaded.
 FoundProbe probe_of(std::string_view protocol);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -4,7 +4,7 @@
 
 #include "protocols/core/process.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 template <walk_detail::FieldName kRefusedField, class Owner, class T>
 constexpr void name_refused_field() {
@@ -31,4 +31,4 @@ inline constexpr auto kNamesRefusedFields =
     &name_refused_fields_of<typename P::State, DurableType<P>, RecordType<P>, typename P::Message, TimerType<P>,
                             typename P::Output, typename P::Problem>;
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -17,7 +17,7 @@
 #include "support/error.hpp"
 #include "support/failure_place.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 constexpr const char* kSavedPreload = "PARLEY_SAVED_PRELOAD";
@@ -109,4 +109,4 @@ void fail_sanitized_code(const std::string& what) {
   exit_after_sanitizer_error(what);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace parley::cli {
+namespace parley::modules {
 
 // AddressSanitizer's runtime must be loaded first, so this starts the program again with `argv` unless it is. Errors
 // are placed at the innermost line below `folder`. Call it before any thread starts. Throws EnvironmentError.
@@ -14,4 +14,4 @@ bool is_sanitizing();
 // `what` continues "the handler ...". Outside contain(), ends the program.
 [[noreturn]] void fail_sanitized_code(const std::string& what);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

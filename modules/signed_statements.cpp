@@ -5,7 +5,7 @@
 #include "net/tcp/signed_types.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 void check_signed_statements(const ProtocolTable& table) {
   for (const Invariant& invariant : table.invariants) {
@@ -20,4 +20,4 @@ void check_signed_statements(const ProtocolTable& table) {
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

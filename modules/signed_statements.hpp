@@ -3,9 +3,9 @@
 
 #include "protocols/core/erased.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 // Throws InputError if the protocol has such an invariant.
 void check_signed_statements(const ProtocolTable& table);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

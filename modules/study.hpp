@@ -9,7 +9,7 @@
 #include "modules/instance.hpp"
 #include "modules/study_entry.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 namespace study_detail {
 
@@ -43,7 +43,7 @@ template <Study S>
 typename S::Parameters parameters_of(const Experiment& experiment) {
   typename S::Parameters parameters;
   read_top(experiment, parameters);
-  read_parameters(experiment.parameters(), parameters);
+  experiment::read_parameters(experiment.parameters(), parameters);
   instance_detail::refuse(experiment, S::validate(parameters));
   instance_detail::check_property_names(experiment, S::kProperties);
   return parameters;
@@ -53,7 +53,7 @@ template <class Parameters>
 nlohmann::json document_of(const Experiment& experiment, const Parameters& parameters) {
   nlohmann::json document = experiment.document;
   document.erase("description");
-  document["parameters"] = write_parameters(parameters);
+  document["parameters"] = experiment::write_parameters(parameters);
   if constexpr (requires { parameters.n; })
     if (parameters.n != 0) document["n"] = parameters.n;
   if constexpr (requires { parameters.t; }) document["t"] = parameters.t;
@@ -82,4 +82,4 @@ StudyEntry make_study_entry(std::string_view family) {
   return entry;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -12,7 +12,7 @@
 #include "experiment/experiment.hpp"
 #include "protocols/core/study.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct StudyOutcome {
   struct Counterexample {
@@ -43,4 +43,4 @@ struct StudyEntry {
 // Throws InputError at /study, naming the known ones.
 const StudyEntry& find_study(const Experiment& experiment);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

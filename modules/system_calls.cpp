@@ -20,7 +20,7 @@
 #include "protocols/core/lent_system.hpp"
 #include "support/contained_step.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 void lend_system_to(std::string_view protocol) {
   // It draws once in a process, which must not be in a step.
@@ -251,4 +251,4 @@ int start_thread(pthread_t* thread, const pthread_attr_t* options, void* (*run)(
 }
 
 }  // namespace replaced
-}  // namespace parley::cli
+}  // namespace parley::modules

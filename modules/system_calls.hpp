@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace parley::cli {
+namespace parley::modules {
 
 // From now on, the handlers of this protocol get their node's clock and choices.
 void lend_system_to(std::string_view protocol);
@@ -12,4 +12,4 @@ void lend_system_to(std::string_view protocol);
 // For the scope of a verdict: what Parley cannot supply, with the uses that it has seen. Empty without such a protocol.
 std::string trusted_of_handlers();
 
-}  // namespace parley::cli
+}  // namespace parley::modules

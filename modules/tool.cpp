@@ -16,7 +16,7 @@
 #include "support/resources.hpp"
 #include "support/spawn.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 struct ToolFailure {
@@ -27,7 +27,7 @@ std::string read_tool_output(int descriptor, pid_t group, const std::atomic<bool
   constexpr std::size_t kMaxOutput = 1 << 20;
   std::string output;
   const auto passes_on_stop = [&](double /*seconds*/) {
-    if (was_signalled() || (stop != nullptr && stop->load())) kill(-group, SIGTERM);
+    if (experiment::was_signalled() || (stop != nullptr && stop->load())) kill(-group, SIGTERM);
     return true;
   };
   while (receive_from_child(descriptor, output, passes_on_stop) == Received::kBytes)
@@ -37,7 +37,7 @@ std::string read_tool_output(int descriptor, pid_t group, const std::atomic<bool
 
 std::string run_tool(const std::vector<std::string>& words) {
   ToolRun run = run_until_stopped(words, nullptr);
-  if (was_signalled()) throw BuildInterrupted();
+  if (experiment::was_signalled()) throw BuildInterrupted();
   if (run.status != 0) throw ToolFailure{std::move(run.output)};
   return std::move(run.output);
 }
@@ -71,7 +71,7 @@ void run_tools(const std::vector<std::vector<std::string>>& commands, const std:
 
 void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure,
                FunctionRef<std::string(const std::string&)> shorten) {
-  const DeadlinePause pause;
+  const experiment::DeadlinePause pause;
   try {
     parallel_for(commands.size(), support::usable_cores(), [&](std::uint64_t index) { run_tool(commands[index]); });
   } catch (const ToolFailure& failed) {
@@ -80,7 +80,7 @@ void run_tools(const std::vector<std::vector<std::string>>& commands, const std:
 }
 
 std::string tool_output(const std::vector<std::string>& command, const std::string& failure) {
-  const DeadlinePause pause;
+  const experiment::DeadlinePause pause;
   try {
     return run_tool(command);
   } catch (const ToolFailure& failed) {
@@ -88,4 +88,4 @@ std::string tool_output(const std::vector<std::string>& command, const std::stri
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

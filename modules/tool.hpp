@@ -8,7 +8,7 @@
 
 #include "support/function_ref.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 // A signal arrived while a tool ran. Exit status 3.
 class BuildInterrupted : public std::runtime_error {
@@ -34,4 +34,4 @@ struct ToolRun {
 // For a tool that may fail, and whose time counts. It is ended once `stop` is set.
 ToolRun run_until_stopped(const std::vector<std::string>& command, const std::atomic<bool>* stop);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

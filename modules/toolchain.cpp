@@ -13,7 +13,7 @@
 #include "support/environment.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 std::string identity_on_path(const std::string& program) {
@@ -103,4 +103,4 @@ std::vector<std::string> HeaderLookups::candidates() const {
   return found;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

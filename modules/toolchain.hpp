@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::modules {
 
 #ifdef __clang__
 inline constexpr bool kIsBuiltWithGcc = false;
@@ -42,4 +42,4 @@ class HeaderLookups {
   std::set<std::string> direct_;    // paths: absolute, or beside the including file
 };
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -54,7 +54,8 @@ class Node {
   // Recovers from the log and listens. The first step runs on the executor. Throws InputError or EnvironmentError.
   Node(executor_type executor, NodeOptions options)
       : executor_(std::move(executor)),
-        node_(std::make_unique<detail::EmbeddedNode>(executor_, cli::describe_module<P>("user"), std::move(options))) {
+        node_(std::make_unique<detail::EmbeddedNode>(executor_, modules::describe_module<P>("user"),
+                                                     std::move(options))) {
     detail::ParleyWasBuiltWithAnotherBoostThan<BOOST_VERSION>::check();
   }
 

@@ -13,7 +13,7 @@ class World : public SteppedWorld {
   using Step = WorldStep;
 
   explicit World(const std::string& experiment, const ProcessSet& byzantine = {})
-      : SteppedWorld(cli::describe_module<P>("user"), experiment, byzantine) {}
+      : SteppedWorld(modules::describe_module<P>("user"), experiment, byzantine) {}
 
   // The references are valid until this world makes a step. A process that is down has the default state.
   const typename P::State& state(ProcessId process) const {

@@ -6,7 +6,7 @@
 #include <sstream>
 #include <unistd.h>
 
-namespace parley::driver {
+namespace parley::support {
 namespace {
 
 // Fields 14 to 17 of proc_pid_stat(5) include the children that the process has waited for.
@@ -38,4 +38,4 @@ double steady_seconds() {
   return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
 }
 
-}  // namespace parley::driver
+}  // namespace parley::support

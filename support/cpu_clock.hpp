@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <mutex>
 
-namespace parley::driver {
+namespace parley::support {
 
 // Of this process and all its descendants, ended or not.
 double cpu_seconds_with_children();
@@ -29,4 +29,4 @@ class CpuClock {
   double seconds_ = 0;
 };
 
-}  // namespace parley::driver
+}  // namespace parley::support

@@ -7,7 +7,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::faults {
+namespace parley::support {
 
 bool is_idle_pipe(const std::filesystem::path& path) {
   std::error_code error;
@@ -51,4 +51,4 @@ nlohmann::json read_json_file(const std::filesystem::path& path) {
   return parse_json(read_file(path), path.string());
 }
 
-}  // namespace parley::faults
+}  // namespace parley::support

@@ -9,7 +9,7 @@
 
 #include "support/function_ref.hpp"
 
-namespace parley::faults {
+namespace parley::support {
 
 // A pipe by a name of its own: opening it would wait for somebody at the other end. Those that a shell opens for the
 // program (<(command), /dev/stdin) are none.
@@ -25,4 +25,4 @@ std::string read_file(const std::filesystem::path& path, std::size_t max_mib,
 // parse_json of such a file.
 nlohmann::json read_json_file(const std::filesystem::path& path);
 
-}  // namespace parley::faults
+}  // namespace parley::support

@@ -6,7 +6,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::faults {
+namespace parley::support {
 
 namespace {
 
@@ -102,4 +102,4 @@ std::string write_json(const json& value, int indent) {
   return value.dump(indent, ' ', false, json::error_handler_t::replace);
 }
 
-}  // namespace parley::faults
+}  // namespace parley::support

@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::faults {
+namespace parley::support {
 
 // Of an experiment or a cluster; what encloses one (a trace's header) may be deeper.
 inline constexpr int kDeepestDocument = 64;
@@ -25,4 +25,4 @@ nlohmann::json parse_json(std::string_view text, std::string_view file);
 // what a peer sent, or the name of a file.
 std::string write_json(const nlohmann::json& value, int indent = -1);
 
-}  // namespace parley::faults
+}  // namespace parley::support

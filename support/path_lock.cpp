@@ -9,9 +9,9 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::support {
 
-PathLock::PathLock(const std::filesystem::path& path, const std::string& refusal)
+support::PathLock(const std::filesystem::path& path, const std::string& refusal)
     : descriptor_(open(path.c_str(), O_RDONLY | O_CLOEXEC)) {
   if (descriptor_ < 0 || flock(descriptor_, LOCK_EX | LOCK_NB) == 0) return;
   close(descriptor_);
@@ -42,4 +42,4 @@ bool is_left_behind(const std::filesystem::path& path) {
   return !PathLock::is_held(path);  // by a process of another container, which has numbers of its own
 }
 
-}  // namespace parley::cli
+}  // namespace parley::support

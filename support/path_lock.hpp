@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace parley::cli {
+namespace parley::support {
 
 // A file or folder that one running program has for itself.
 class PathLock {
@@ -29,4 +29,4 @@ inline constexpr std::string_view kOwnedName = "parley-";
 // Whether `path` has such a name, and nobody has the number or the lock.
 bool is_left_behind(const std::filesystem::path& path);
 
-}  // namespace parley::cli
+}  // namespace parley::support

@@ -7,7 +7,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::faults {
+namespace parley::support {
 
 using nlohmann::json;
 
@@ -103,4 +103,4 @@ std::size_t Place::one_of(std::initializer_list<std::string_view> names) const {
   fail(fmt::format("expected one of {}, found {}", fmt::join(names.begin(), names.end(), ", "), found()));
 }
 
-}  // namespace parley::faults
+}  // namespace parley::support

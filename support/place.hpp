@@ -12,7 +12,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::faults {
+namespace parley::support {
 
 // The largest whole number that survives every JSON reader.
 inline constexpr std::uint64_t kMostWhole = std::numeric_limits<std::int64_t>::max();
@@ -57,4 +57,4 @@ class Place {
   std::string path_;
 };
 
-}  // namespace parley::faults
+}  // namespace parley::support

@@ -8,7 +8,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::support {
 namespace {
 
 int output_error = 0;  // the first one; standard output is one a program
@@ -49,4 +49,4 @@ void complain(std::string text) {
   fmt::print(stderr, "parley: {}\n", text);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::support

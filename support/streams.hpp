@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-namespace parley::cli {
+namespace parley::support {
 
 // Makes sure that standard input, output and error are open, be it on nothing: else the next file to be opened would
 // become one of them. Before anything else.
@@ -31,4 +31,4 @@ void finish_output();
 // terminal as a command, nor fill it. Only an indented line continues it.
 void complain(std::string text);
 
-}  // namespace parley::cli
+}  // namespace parley::support

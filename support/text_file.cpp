@@ -39,7 +39,7 @@ std::string normalize_text(std::string bytes) {
 std::string read_text_file(const std::filesystem::path& path, std::size_t max_mib) {
   bool is_first = true;
   bool is_utf16 = false;
-  return normalize_text(faults::read_file(path, max_mib, [&](std::string_view piece) {
+  return normalize_text(read_file(path, max_mib, [&](std::string_view piece) {
     if (std::exchange(is_first, false)) is_utf16 = has_utf16_mark(piece);
     if (!is_utf16 && piece.contains('\0'))
       throw InputError(path.string(), "", "expected text, found a NUL byte; decompress the file or save it as UTF-8");

@@ -16,7 +16,7 @@
 #include "targets/specs/options.hpp"
 #include "targets/studies/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -36,8 +36,9 @@ bool is_run_of_verify(const Glance& file) {
 
 bool is_python_protocol(const Glance& file) {
   const auto imports_parley = [](const std::filesystem::path& path) {
-    return path.extension() == ".py" && (file_mentions(path, "from parley ") || file_mentions(path, "from parley.") ||
-                                         file_mentions(path, "parley.Node"));
+    return path.extension() == ".py" &&
+           (experiment::file_mentions(path, "from parley ") || experiment::file_mentions(path, "from parley.") ||
+            experiment::file_mentions(path, "parley.Node"));
   };
   if (!is_directory(file.path))
     return imports_parley(file.path) || (!file.start.starts_with("#!") && !file.mentions("init_ok"));
@@ -46,8 +47,8 @@ bool is_python_protocol(const Glance& file) {
 }
 
 bool has_adapter_in_cmake(const Glance& file) {
-  return file_mentions((is_directory(file.path) ? file.path : file.path.parent_path()) / "CMakeLists.txt",
-                       "parley_adapter(");
+  return experiment::file_mentions((is_directory(file.path) ? file.path : file.path.parent_path()) / "CMakeLists.txt",
+                                   "parley_adapter(");
 }
 
 bool is_experiment_document(const Glance& file) {
@@ -170,7 +171,7 @@ const TargetType& target_of(const Command& command) {
 }  // namespace
 
 bool InputKind::takes(std::string_view verb) const {
-  return lists_word(verbs, verb);
+  return experiment::lists_word(verbs, verb);
 }
 
 std::span<const InputKind> input_kinds() {
@@ -212,4 +213,4 @@ std::string stem_of_finding(const std::filesystem::path& file) {
              : "";
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -10,7 +10,7 @@
 #include "experiment/glance.hpp"
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // What a row may look at to recognise a file.
 struct Glance {
@@ -20,7 +20,7 @@ struct Glance {
   std::string stem = {};
 
   bool has(const char* member) const { return object.contains(member); }
-  bool mentions(std::string_view text) const { return file_mentions(path, text); }
+  bool mentions(std::string_view text) const { return experiment::file_mentions(path, text); }
   bool is_binary() const { return start.starts_with("\177ELF"); }
   // Whether it is such a file, or a folder with one.
   bool holds(std::string_view ending) const {
@@ -69,4 +69,4 @@ const InputKind* kind_of_input(const std::filesystem::path& path);
 // If a verb has written this file for a violation, its path without the ending; else empty.
 std::string stem_of_finding(const std::filesystem::path& file);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -20,13 +20,13 @@
 #include "targets/kinds.hpp"
 #include "verbs/core/hosted.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 std::filesystem::path built_by_go(const std::filesystem::path& folder) {
   constexpr const char* kProgram = ".parley_protocol";  // beside the sources, where findings look for them
-  tool_output({"env", "-C", folder, "go", "run", "parley/kit/build", "-o", kProgram},
-              "cannot build " + folder.string());
+  modules::tool_output({"env", "-C", folder, "go", "run", "parley/kit/build", "-o", kProgram},
+                       "cannot build " + folder.string());
   return folder / kProgram;
 }
 
@@ -44,8 +44,8 @@ std::filesystem::path built_by_cmake(const std::filesystem::path& folder, const 
   const std::filesystem::path build = folder / ".parley_build";
   const std::string failure = "cannot build " + folder.string();
   if (was_configured_elsewhere(build)) remove_all(build);
-  tool_output({"cmake", "-S", folder, "-B", build}, failure);
-  tool_output({"cmake", "--build", build, "--parallel", std::to_string(support::usable_cores())}, failure);
+  modules::tool_output({"cmake", "-S", folder, "-B", build}, failure);
+  modules::tool_output({"cmake", "--build", build, "--parallel", std::to_string(support::usable_cores())}, failure);
   std::set<std::string> programs;
   std::ifstream listed(build / "adapters.txt");
   for (std::string name; listed >> name;) programs.insert(name);
@@ -63,9 +63,9 @@ std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& 
   if (const InputKind* kind = kind_of_input(source); kind != nullptr && kind->kit == "kits/cpp")
     return built_by_cmake(folder, source);
   if (is_directory(source))
-    if (auto file = python_protocol_in(source)) return file;
+    if (auto file = modules::python_protocol_in(source)) return file;
   if (source.extension() == ".go" || exists(source / "go.mod")) return built_by_go(folder);
-  if (source.extension() == ".rs" || exists(source / "Cargo.toml")) return built_by_cargo(folder, source);
+  if (source.extension() == ".rs" || exists(source / "Cargo.toml")) return modules::built_by_cargo(folder, source);
   return is_directory(source) ? std::nullopt : std::optional(source);
 }
 
@@ -73,27 +73,31 @@ std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& 
 
 bool is_cpp_source(const std::filesystem::path& source) {
   const InputKind* kind = kind_of_input(source);
-  if (kind != nullptr && lists_word(kind->endings, "/")) return lists_word(kind->endings, ".hpp");
-  if (is_directory(source)) return !python_protocol_in(source);
+  if (kind != nullptr && experiment::lists_word(kind->endings, "/"))
+    return experiment::lists_word(kind->endings, ".hpp");
+  if (is_directory(source)) return !modules::python_protocol_in(source);
   // A module may have any name, and is executable too.
-  return source.extension() != ".py" &&
-         (source.extension() == ".so" || access(source.c_str(), X_OK) != 0 || file_mentions(source, "parley_module"));
+  return source.extension() != ".py" && (source.extension() == ".so" || access(source.c_str(), X_OK) != 0 ||
+                                         experiment::file_mentions(source, "parley_module"));
 }
 
 void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source) {
-  offer_probe(*keep_user_module(file).table, [from = source.empty() ? file : source] { return probe_of_source(from); });
+  modules::offer_probe(*modules::keep_user_module(file).table,
+                       [from = source.empty() ? file : source] { return modules::probe_of_source(from); });
 }
 
-void load_user_source(const std::filesystem::path& source, const BuildOptions& options) {
-  if (const auto hosted = hosted_source(source)) return keep_hosted(plugin<HostedPlugin>().host(*hosted), *hosted);
-  const std::filesystem::path file = module_of_source(source, options);
+void load_user_source(const std::filesystem::path& source, const modules::BuildOptions& options) {
+  if (const auto hosted = hosted_source(source))
+    return verbs::keep_hosted(modules::plugin<verbs::HostedPlugin>().host(*hosted), *hosted);
+  const std::filesystem::path file = modules::module_of_source(source, options);
   std::vector<std::filesystem::path> files;
   if (std::filesystem::is_directory(source)) {
-    const SourceFolder folder = read_source_folder(source, installation().includes);
+    const modules::SourceFolder folder = modules::read_source_folder(source, modules::installation().includes);
     files = folder.headers;
     files.insert(files.end(), folder.sources.begin(), folder.sources.end());
   }
-  offer_probe(*keep_user_module(file, files).table, [source, options] { return probe_of_source(source, options); });
+  modules::offer_probe(*modules::keep_user_module(file, files).table,
+                       [source, options] { return modules::probe_of_source(source, options); });
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

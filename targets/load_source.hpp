@@ -3,7 +3,7 @@
 
 #include "modules/compiled/build_options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // `source` is what the module was compiled from.
 void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source = {});
@@ -11,6 +11,6 @@ void load_user_module(const std::filesystem::path& file, const std::filesystem::
 bool is_cpp_source(const std::filesystem::path& source);
 
 // Builds C++, Go or Rust first.
-void load_user_source(const std::filesystem::path& source, const BuildOptions& options);
+void load_user_source(const std::filesystem::path& source, const modules::BuildOptions& options);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

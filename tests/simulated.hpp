@@ -13,7 +13,7 @@ namespace parley::test {
 template <Process P>
 sim::RunResult simulated(const typename P::Config& config, const sim::Options& options,
                          const faults::FaultPlan& plan = {}) {
-  return cli::simulator_of<Erased>(erase_config<P>(config), plan)(options);
+  return modules::simulator_of<Erased>(erase_config<P>(config), plan)(options);
 }
 
 }  // namespace parley::test

@@ -8,7 +8,7 @@
 
 namespace parley::cli {
 
-class CommandCampaigns final : public Campaigns, private driver::Recorder {
+class CommandCampaigns final : public verbs::Campaigns, private driver::Recorder {
  public:
   // Reads --known, and takes the output folder, or one below it if another campaign has it. Throws InputError.
   CommandCampaigns(Command command, const std::atomic<bool>& stop);
@@ -25,12 +25,12 @@ class CommandCampaigns final : public Campaigns, private driver::Recorder {
   void discard(const driver::Group& draft) override;
   void note(const driver::Journal& journal, const driver::Group* news) override;
 
-  bool keeps_journal() const { return command_.verb_has(VerbRow::kCampaign) && is_first_; }
+  bool keeps_journal() const { return command_.verb_has(verbs::VerbRow::kCampaign) && is_first_; }
   std::filesystem::path path_of(const std::string& journal) const;
   std::optional<driver::Journal> stored_journal(const std::string& name) const;
   driver::Journal open_journal(const driver::Budget& budget, Subject subject) const;
   void clear_once();
-  bool write_files(driver::Group& group, const std::vector<KeptFile>& files);
+  bool write_files(driver::Group& group, const std::vector<experiment::KeptFile>& files);
   void write_journal(const driver::Journal& journal, bool syncs);
   void complete_pages(const VerbResult& result);
   void complain_once(const std::string& text);

@@ -27,7 +27,7 @@ std::string cause_lines(const GroupList& groups) {
   std::size_t count = 0;
   for (const driver::Group* group : groups)
     if (group->is_new_finding() && ++count <= kMostCauses)
-      text += fmt::format("cause: {}{}\n", printable(group->cause.line()),
+      text += fmt::format("cause: {}{}\n", explain::printable(group->cause.line()),
                           group->count > 1 ? fmt::format("  # {} times", group->count) : "");
   return count > kMostCauses ? text + fmt::format("  and {} more on the campaign's page\n", count - kMostCauses) : text;
 }
@@ -35,9 +35,9 @@ std::string cause_lines(const GroupList& groups) {
 std::string after_finding(const Command& command, const driver::Group& group) {
   if (group.files.empty()) return "next: the finding has no files; make room in --out, and run again\n";
   const auto scenario = std::ranges::find(group.files, group.stem + ".scenario");
-  std::string text = "next: " + printable(group.replay) + '\n';
-  if (command.verb_has(VerbRow::kCampaign) && scenario != group.files.end())
-    text += fmt::format("  After a fix, keep {} for parley test.\n", printable(command.out / *scenario));
+  std::string text = "next: " + explain::printable(group.replay) + '\n';
+  if (command.verb_has(verbs::VerbRow::kCampaign) && scenario != group.files.end())
+    text += fmt::format("  After a fix, keep {} for parley test.\n", explain::printable(command.out / *scenario));
   return text;
 }
 
@@ -55,23 +55,24 @@ std::string advice(const Command& command, const VerbResult& result, const drive
     return after_finding(command, **found);
   for (const driver::Group* group : groups)
     if (!group->is_violation && !group->files.empty())
-      return "next: look at an undecided run: " + printable(group->replay) + '\n';
-  if (!command.verb_has(VerbRow::kCampaign)) return {};
-  const auto is_cut = [](const PropertyVerdict& one) { return one.reason == VerdictReason::kCutShort; };
+      return "next: look at an undecided run: " + explain::printable(group->replay) + '\n';
+  if (!command.verb_has(verbs::VerbRow::kCampaign)) return {};
+  const auto is_cut = [](const PropertyVerdict& one) { return one.reason == experiment::VerdictReason::kCutShort; };
   if (std::ranges::any_of(result.verdicts, is_cut))
     return journal.is_complete ? "next: every run ended at a known finding; raise the budget, or fix that first\n"
                                : "next: the same command with --resume continues\n";
-  if (std::ranges::count(result.verdicts, VerdictReason::kTooFewRuns, &PropertyVerdict::reason) > 0)
+  if (std::ranges::count(result.verdicts, experiment::VerdictReason::kTooFewRuns, &PropertyVerdict::reason) > 0)
     return "next: these are too few runs; raise --effort, or use a smaller instance\n";
-  if (std::ranges::count(result.verdicts, VerdictReason::kTooWeak, &PropertyVerdict::reason) > 0)
+  if (std::ranges::count(result.verdicts, experiment::VerdictReason::kTooWeak, &PropertyVerdict::reason) > 0)
     return "next: attack only samples runs; explore and verify give stronger verdicts\n";
-  if (exit_status(result) == kExitUndecided) return "next: the note beside each such property says what it lacks\n";
+  if (experiment::exit_status(result) == experiment::kExitUndecided)
+    return "next: the note beside each such property says what it lacks\n";
   if (journal.growth.empty()) return "next: search longer with --resume\n";
-  return wrapped_line(fmt::format("next: {}; {}",
-                                  is_saturated(journal)
-                                      ? "try a fault that is off, or another size, before a longer search"
-                                      : "search longer with --resume",
-                                  growth_text(journal)));
+  return explain::wrapped_line(fmt::format("next: {}; {}",
+                                           is_saturated(journal)
+                                               ? "try a fault that is off, or another size, before a longer search"
+                                               : "search longer with --resume",
+                                           growth_text(journal)));
 }
 
 }  // namespace

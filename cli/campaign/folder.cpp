@@ -43,19 +43,19 @@ CampaignLock::~CampaignLock() {
 }
 
 std::filesystem::path clear_earlier_campaign(const Command& command) {
-  Paths files = files_named(command.out,
-                            "@(attack|servers)-?(onward-|point+([0-9])-)?(unshrunk-+([0-9])-|+([0-9])-*-)"
-                            "@(counterexample|undecided)?(-+([0-9]))"
-                            ".@(trace.jsonl|scenario|faults.json|itf.json|html|log|edn|history.edn)");
+  Paths files = experiment::files_named(command.out,
+                                        "@(attack|servers)-?(onward-|point+([0-9])-)?(unshrunk-+([0-9])-|+([0-9])-*-)"
+                                        "@(counterexample|undecided)?(-+([0-9]))"
+                                        ".@(trace.jsonl|scenario|faults.json|itf.json|html|log|edn|history.edn)");
   std::error_code ignored;
   std::erase_if(files, [&](const std::filesystem::path& file) {
     const auto is_it = [&](const std::filesystem::path& input) { return equivalent(file, input, ignored); };
-    return is_it(command.own<AttackCommand>().from) || std::ranges::any_of(command.files, is_it);
+    return is_it(command.own<verbs::AttackCommand>().from) || std::ranges::any_of(command.files, is_it);
   });
   const Paths journals = journals_in(command.out);
   if (journals.empty() && exists(command.out / "campaign.html", ignored))
     files.push_back(command.out / "campaign.html");
-  std::ranges::move(files_named(command.out, "servers-run.@(faults.json|html|log|history.edn)"),
+  std::ranges::move(experiment::files_named(command.out, "servers-run.@(faults.json|html|log|history.edn)"),
                     std::back_inserter(files));
   if (exists(command.out, ignored) && is_page_of_run(command.out / "run.html"))
     files.insert(files.end(), {command.out / "run.html", command.out / "history.edn"});
@@ -65,7 +65,7 @@ std::filesystem::path clear_earlier_campaign(const Command& command) {
     files.insert(files.begin(), journal);
     files.push_back(journal.replace_extension(".html"));
   }
-  if (is_precious) return move_aside(files);
+  if (is_precious) return experiment::move_aside(files);
   for (const std::filesystem::path& file : files) remove(file, ignored);
   return {};
 }

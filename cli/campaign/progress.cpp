@@ -38,11 +38,11 @@ void CampaignProgress::update(const driver::Journal& journal) {
 
 void CampaignProgress::announce(const std::string& text) {
   const std::lock_guard lock(mutex_);
-  if (!is_quiet_) tell(fmt::format("{}parley: {}\n", is_terminal_ ? kClearLine : "", printable(text)));
+  if (!is_quiet_) tell(fmt::format("{}parley: {}\n", is_terminal_ ? kClearLine : "", explain::printable(text)));
 }
 
 std::string CampaignProgress::line() const {
-  const double seconds = driver::steady_seconds() - begun_;
+  const double seconds = support::steady_seconds() - begun_;
   const double rate = static_cast<double>(spent_.runs - at_first_.runs) / seconds;
   const double share = std::min(1.0, budget_.share_of({spent_.runs, spent_.effort, at_first_.seconds + seconds}));
   const double gained = share - budget_.share_of(at_first_);

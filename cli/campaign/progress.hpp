@@ -24,7 +24,7 @@ class CampaignProgress {
   driver::Budget budget_;
   bool is_quiet_;
   bool is_terminal_;
-  double begun_ = driver::steady_seconds();
+  double begun_ = support::steady_seconds();
   driver::Spent at_first_;
   std::mutex mutex_;
   driver::Spent spent_;

@@ -6,26 +6,26 @@
 
 namespace parley::cli {
 
-class Console final : public Listener {
+class Console final : public verbs::Listener {
  public:
   explicit Console(Command command) : command_(std::move(command)) {}
 
   void tell(std::string_view text) override;
   void answer(std::string_view text) override;
   void decided(const std::string& file, const PropertyVerdict& verdict) override;
-  ClusterWatch watch_cluster() override;
+  verbs::ClusterWatch watch_cluster() override;
   void make_room(const Experiment& experiment, std::string_view verb) override;
   void keep_step(const VerbResult& result) override;
-  Campaigns& open_campaigns(const Command& command, const std::atomic<bool>& stop) override;
+  verbs::Campaigns& open_campaigns(const Command& command, const std::atomic<bool>& stop) override;
   bool owns_program() const override { return true; }
   void give_up(VerbResult& partial) override;
 
   // Returns the exit status.
-  int conclude(VerbOutcome outcome);
+  int conclude(targets::VerbOutcome outcome);
 
  private:
-  int show(VerbOutcome& outcome);
-  int show_tour(VerbOutcome& tour) const;
+  int show(targets::VerbOutcome& outcome);
+  int show_tour(targets::VerbOutcome& tour) const;
 
   Command command_;
   std::optional<CommandCampaigns> campaigns_;

@@ -28,7 +28,7 @@ bool is_any_or(const std::string& wanted, const nlohmann::json& found) {
 bool is_trace_of(const std::filesystem::path& file, std::string_view verb, const std::string& protocol) {
   const std::string name = file.filename().string();
   if (!name.starts_with(verb) || !name.ends_with(".trace.jsonl")) return false;
-  nlohmann::json header = header_of_trace(file);
+  nlohmann::json header = experiment::header_of_trace(file);
   const bool is_of_verb =
       header["engine"] == verb || (verb == "explore" && header["engine"] == "attack");  // explore may run a campaign
   return header.contains("parley_trace") && is_of_verb && is_any_or(protocol, header["protocol"]);
@@ -37,7 +37,7 @@ bool is_trace_of(const std::filesystem::path& file, std::string_view verb, const
 // Of any study where `study` is empty.
 bool is_case_of(const std::filesystem::path& file, std::string_view verb, const std::string& study) {
   const std::string name = file.filename().string();
-  if ((!study.empty() && !name.starts_with(study + "-")) || !name.ends_with(kStudyCaseSuffix)) return false;
+  if ((!study.empty() && !name.starts_with(study + "-")) || !name.ends_with(targets::kStudyCaseSuffix)) return false;
   std::ifstream in(file);
   const nlohmann::json found = nlohmann::json::parse(in, nullptr, false);
   if (!found.is_object() || found.value("verb", nlohmann::json()) != verb) return false;
@@ -48,10 +48,10 @@ bool is_case_of(const std::filesystem::path& file, std::string_view verb, const 
 }  // namespace
 
 void remove_earlier_findings(const Command& command, const Experiment& experiment, std::string_view verb) {
-  if (ranks() != nullptr && ranks()->rank() > 0) return;
+  if (experiment::ranks() != nullptr && experiment::ranks()->rank() > 0) return;
   const bool simulates = verb == "simulate";
-  if (verb_row(verb).has(VerbRow::kCampaign)) clear_earlier_campaign(command);
-  if (simulates && verb_of_sweep_in(command.out) == verb) move_sweep_aside(command.out);
+  if (verbs::verb_row(verb).has(verbs::VerbRow::kCampaign)) clear_earlier_campaign(command);
+  if (simulates && verbs::verb_of_sweep_in(command.out) == verb) verbs::move_sweep_aside(command.out);
   const auto is_earlier = [&](const std::filesystem::path& file) {
     // A folder tells of one simulation, be it of one experiment, a sweep or a study.
     if (simulates) return is_trace_of(file, verb, "") || is_case_of(file, verb, "");
@@ -59,16 +59,16 @@ void remove_earlier_findings(const Command& command, const Experiment& experimen
   };
   std::error_code error;
   std::vector<std::filesystem::path> kept;
-  for (const std::filesystem::path& file : files_named(command.out, "*")) {
+  for (const std::filesystem::path& file : experiment::files_named(command.out, "*")) {
     if (!is_earlier(file) || std::filesystem::equivalent(file, command.files.front(), error)) continue;
-    if (!is_sample_trace(file)) {
-      std::ranges::move(files_of_trace(file), std::back_inserter(kept));
+    if (!experiment::is_sample_trace(file)) {
+      std::ranges::move(experiment::files_of_trace(file), std::back_inserter(kept));
       continue;
     }
     std::filesystem::remove(file, error);
-    std::filesystem::remove(command.out / viewer_name(file), error);
+    std::filesystem::remove(command.out / explain::viewer_name(file), error);
   }
-  move_aside(kept);
+  experiment::move_aside(kept);
 }
 
 }  // namespace parley::cli

@@ -8,10 +8,10 @@
 namespace parley::cli {
 
 struct NamedInput {
-  const InputKind* kind = nullptr;  // of the code that the words name, or else of their first file
-  std::string advice = {};          // for an error, if a file is not where its kind belongs
-  bool is_refused = false;          // then `advice` is the error
-  bool wants_report = false;        // `tour` has become the only verb of this kind
+  const targets::InputKind* kind = nullptr;  // of the code that the words name, or else of their first file
+  std::string advice = {};                   // for an error, if a file is not where its kind belongs
+  bool is_refused = false;                   // then `advice` is the error
+  bool wants_report = false;                 // `tour` has become the only verb of this kind
 };
 
 // Puts its option before an argument that is code. `words` begin with the verb.
@@ -21,6 +21,6 @@ NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app)
 bool has_like_letters(const std::string& one, const std::string& other, std::size_t most_differing);
 
 // A command that takes the file.
-std::string command_for(const InputKind& kind, const std::filesystem::path& file);
+std::string command_for(const targets::InputKind& kind, const std::filesystem::path& file);
 
 }  // namespace parley::cli

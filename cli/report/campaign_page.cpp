@@ -17,14 +17,14 @@ namespace {
 std::string group_row(const driver::Group& group) {
   std::string links;
   for (const std::string& file : group.files)
-    links += fmt::format("<a href=\"./{}\">{}</a> ", page_url(file),
-                         file.ends_with(".html") ? "page" : escape_html(file.substr(file.find('.') + 1)));
+    links += fmt::format("<a href=\"./{}\">{}</a> ", explain::page_url(file),
+                         file.ends_with(".html") ? "page" : explain::escape_html(file.substr(file.find('.') + 1)));
   const char* standing = !group.is_violation ? "undecided" : group.is_known ? "known" : "new";
   return fmt::format(
       "<tr><td class={}>{}{}<td class=note><code>{}</code><td class=number>{}<td class=number>{}"
       "<td class=number>{}<td>{}\n",
       group.is_new_finding() ? "violated" : "unknown", standing, group.is_shrunk ? "" : ", not shrunk",
-      escape_html(group.cause.line()), group.count, group.first_run, group.last_run, links);
+      explain::escape_html(group.cause.line()), group.count, group.first_run, group.last_run, links);
 }
 
 std::string groups_section(const driver::Journal& journal) {
@@ -39,7 +39,7 @@ std::string groups_section(const driver::Journal& journal) {
 
 std::string growth_section(const driver::Journal& journal) {
   if (journal.growth.empty()) return {};
-  chart::Series series{journal.feature_name, {}};
+  explain::chart::Series series{journal.feature_name, {}};
   const auto add = [&](std::uint64_t runs, std::size_t features) {
     const auto value = static_cast<double>(features);
     series.samples.push_back({static_cast<double>(runs), value, value, value});
@@ -47,9 +47,10 @@ std::string growth_section(const driver::Journal& journal) {
   add(0, 0);
   for (const auto& [runs, features] : journal.growth) add(runs, features);
   if (journal.total.runs > journal.last_new_run()) add(journal.total.runs, journal.features.size());
-  return fmt::format("<h2>Does the search still reach anything new?</h2><p>{}: {}.</p>\n{}",
-                     journal.is_growing() ? "Yes" : "No", escape_html(growth_text(journal)),
-                     chart::figure(chart::lines({{journal.feature_name}, {"runs"}, {}, {series}}), "growth"));
+  return fmt::format(
+      "<h2>Does the search still reach anything new?</h2><p>{}: {}.</p>\n{}", journal.is_growing() ? "Yes" : "No",
+      explain::escape_html(growth_text(journal)),
+      explain::chart::figure(explain::chart::lines({{journal.feature_name}, {"runs"}, {}, {series}}), "growth"));
 }
 
 nlohmann::json result_in(const driver::Journal& journal) {
@@ -74,19 +75,19 @@ std::string campaign_page(const driver::Journal& journal, const nlohmann::json& 
                                  rough_duration(journal.total.seconds),
                                  journal.verdicts.empty() ? " The campaign had not ended when this was written." : "");
   const nlohmann::json shown = result.is_null() ? result_in(journal) : result;
-  body += frame_html(shown) + groups_section(journal) + growth_section(journal);
-  if (!journal.verdicts.empty()) body += verdict_table({shown});
+  body += explain::frame_html(shown) + groups_section(journal) + growth_section(journal);
+  if (!journal.verdicts.empty()) body += explain::verdict_table({shown});
   if (!journal.lines.empty()) body += "<h2>What was reached</h2>\n";
-  for (const std::string& line : journal.lines) body += "<p>" + escape_html(line) + "</p>\n";
-  return page_html("Campaign: " + journal.title, body);
+  for (const std::string& line : journal.lines) body += "<p>" + explain::escape_html(line) + "</p>\n";
+  return explain::page_html("Campaign: " + journal.title, body);
 }
 
 void add_campaigns(const std::filesystem::path& folder, Page& page) {
   const bool has_result = std::ranges::any_of(page.results, [](const nlohmann::json& result) {
-    return verb_row(support::text_or_empty(result, "verb")).has(VerbRow::kCampaign);
+    return verbs::verb_row(support::text_or_empty(result, "verb")).has(verbs::VerbRow::kCampaign);
   });
   for (const std::filesystem::path& file : journals_in(folder)) {
-    const driver::Journal journal = driver::parse_journal(faults::read_file(file), file);
+    const driver::Journal journal = driver::parse_journal(support::read_file(file), file);
     if (!has_result) page.results.push_back(result_in(journal));
     page.links.push_back({"The campaign on " + journal.title, file.stem().string() + ".html"});
     for (const driver::Group& group : journal.groups)
@@ -96,7 +97,7 @@ void add_campaigns(const std::filesystem::path& folder, Page& page) {
 }
 
 std::vector<std::filesystem::path> journals_in(const std::filesystem::path& folder) {
-  return files_named(folder, "campaign?(-point+([0-9])).journal");
+  return experiment::files_named(folder, "campaign?(-point+([0-9])).journal");
 }
 
 std::string rough_duration(double seconds) {

@@ -9,8 +9,8 @@ namespace parley::cli {
 
 std::vector<PageLink> findings_of_folder(const std::filesystem::path& folder) {
   std::map<std::filesystem::path, std::filesystem::path> by_stem;
-  for (const std::filesystem::path& path : findings_below(folder, "")) {
-    const std::string stem = stem_of_finding(path);
+  for (const std::filesystem::path& path : experiment::findings_below(folder, "")) {
+    const std::string stem = targets::stem_of_finding(path);
     if (stem.empty()) continue;
     std::filesystem::path& shown = by_stem.try_emplace(stem, path).first->second;
     for (const char* view : {".svg", ".html"})

@@ -72,7 +72,7 @@ class Drawing {
 
   std::string lifeline(std::uint32_t location, int column) const {
     std::string svg = fmt::format(R"(<text x="{}" y="18" class="name">{}</text>)", x_of(column),
-                                  escape_html(automaton_.locations[location]));
+                                  explain::escape_html(automaton_.locations[location]));
     for (std::size_t i = 0; i < passed_.size(); ++i) {
       const std::int64_t count = passed_[i].counters[location];
       const int top = y_after(i) - (i == 0 ? 10 : kRowHeight / 2);
@@ -100,7 +100,7 @@ class Drawing {
                           left, y - 4)
             : fmt::format(R"raw(<line x1="{}" y1="{}" x2="{}" y2="{}" class="message" marker-end="url(#tip)"/>)raw",
                           x_of(from->second), y, x_of(to->second), y);
-    svg += fmt::format(R"(<text x="{}" y="{}" class="label">{}</text>)", left + 26, y - 4, escape_html(label));
+    svg += fmt::format(R"(<text x="{}" y="{}" class="label">{}</text>)", left + 26, y - 4, explain::escape_html(label));
     return svg + variables(i + 1, false);
   }
 
@@ -114,7 +114,7 @@ class Drawing {
     }
     if (text.empty()) return {};
     return fmt::format(R"(<text x="{}" y="{}" class="label">{}</text>)",
-                       static_cast<int>(columns_.size()) * kColumnWidth, y_after(at) + 4, escape_html(text));
+                       static_cast<int>(columns_.size()) * kColumnWidth, y_after(at) + 4, explain::escape_html(text));
   }
 
   std::string bracket() const {

@@ -43,10 +43,10 @@ std::string verdict_section(const Page& page) {
   std::string frames;
   for (const bool is_violated : {true, false})
     for (const json& result : page.results)
-      if ((frame_of(result).verdict == "violated") == is_violated) frames += frame_html(result);
-  if (matrix.columns.empty()) return frames + verdict_table(page.results);
+      if ((explain::frame_of(result).verdict == "violated") == is_violated) frames += explain::frame_html(result);
+  if (matrix.columns.empty()) return frames + explain::verdict_table(page.results);
   return matrix_html(matrix) + "<h2>What was tested</h2>\n" + frames +
-         "<details><summary>Each verdict with its time and note</summary>" + verdict_table(page.results) +
+         "<details><summary>Each verdict with its time and note</summary>" + explain::verdict_table(page.results) +
          "</details>\n";
 }
 
@@ -56,7 +56,8 @@ std::string metric_table(const std::vector<json>& results) {
     const json metrics = result.value("metrics", json::object());
     for (const auto& [name, value] : metrics.items())
       rows += fmt::format("<tr><td>{}</td><td>{}</td><td class=\"number\">{}</td></tr>\n",
-                          escape_html(text_or_empty(result, "verb")), escape_html(name), number_of(value));
+                          explain::escape_html(text_or_empty(result, "verb")), explain::escape_html(name),
+                          number_of(value));
   }
   return "<h2>Metrics</h2><div class=scroll><table><thead><tr><th>verb</th><th>metric</th><th>value</th></tr></thead>"
          "<tbody>\n" +
@@ -68,20 +69,21 @@ std::string trace_section(const PageTrace& item, const std::string& heading) {
   std::string note =
       fmt::format("{} of {}, seed {}, {} steps", trace.engine, trace.protocol, trace.seed, trace.steps.size());
   if (!trace.violation.empty()) note += ", violates " + trace.violation;
-  const bool too_wide = processes_in(trace) > kMostDrawn;
+  const bool too_wide = explain::processes_in(trace) > explain::kMostDrawn;
   return fmt::format(
-      "<h2>{}</h2><p class=dim>{}</p>\n{}", escape_html(heading), escape_html(note),
-      too_wide ? "<p>Too many processes to draw.</p>\n" : "<div class=scroll>" + to_svg(trace) + "</div>\n");
+      "<h2>{}</h2><p class=dim>{}</p>\n{}", explain::escape_html(heading), explain::escape_html(note),
+      too_wide ? "<p>Too many processes to draw.</p>\n" : "<div class=scroll>" + explain::to_svg(trace) + "</div>\n");
 }
 
-std::string model_run_section(const ModelRunFile& run) {
+std::string model_run_section(const verbs::ModelRunFile& run) {
   std::string parameters;
   for (std::size_t i = 0; i < run.automaton.parameters.size(); ++i)
     parameters += fmt::format(", {} = {}", run.automaton.parameters[i], run.counterexample.initial.parameters[i]);
   const auto refuted = refute_counterexample(run.automaton, run.specification(), run.counterexample);
-  return fmt::format("<h2>{}</h2><p class=dim>{}: a run of the model that violates {}{}</p>\n{}", escape_html(run.name),
-                     escape_html(run.model), escape_html(run.specification().name), escape_html(parameters),
-                     refuted ? "<p>No counterexample: " + escape_html(*refuted) + "</p>\n"
+  return fmt::format("<h2>{}</h2><p class=dim>{}: a run of the model that violates {}{}</p>\n{}",
+                     explain::escape_html(run.name), explain::escape_html(run.model),
+                     explain::escape_html(run.specification().name), explain::escape_html(parameters),
+                     refuted ? "<p>No counterexample: " + explain::escape_html(*refuted) + "</p>\n"
                              : "<div class=scroll>" + to_svg(run.automaton, run.counterexample) + "</div>\n");
 }
 
@@ -105,25 +107,27 @@ std::string to_html(const Page& page) {
   const auto add_links = [&](const char* heading, const std::vector<PageLink>& links) {
     if (!links.empty()) html += heading;
     for (const PageLink& link : links)
-      html += fmt::format("<a href=\"./{}\">{}</a><br>\n", page_url(link.path), escape_html(link.text));
+      html +=
+          fmt::format("<a href=\"./{}\">{}</a><br>\n", explain::page_url(link.path), explain::escape_html(link.text));
   };
   for (const std::string& note : page.notes)
-    html += fmt::format("<{0}>{1}</{0}>\n", note.find('\n') == std::string::npos ? "p" : "pre", escape_html(note));
+    html +=
+        fmt::format("<{0}>{1}</{0}>\n", note.find('\n') == std::string::npos ? "p" : "pre", explain::escape_html(note));
   if (page.first_finding)
     html += trace_section(*page.first_finding, "A run that violates " + page.first_finding->trace.violation);
   add_links("<h2 class=violated>Findings</h2>\n", page.findings);
   html += verdict_section(page);
   add_links("<h2>Pages</h2>\n", page.links);
   for (const json& result : page.results) html += sweep_section(result) + table_sections(result);
-  for (const ModelRunFile& run : page.model_runs) html += model_run_section(run);
+  for (const verbs::ModelRunFile& run : page.model_runs) html += model_run_section(run);
   for (const PageTrace& trace : page.traces) html += trace_section(trace, trace.name);
   for (const PageStory& story : page.stories)
-    html += fmt::format("<h2>{}</h2><pre>{}</pre>\n", escape_html(story.name),
-                        escape_html(fmt::format("{}", fmt::join(story.lines, "\n"))));
+    html += fmt::format("<h2>{}</h2><pre>{}</pre>\n", explain::escape_html(story.name),
+                        explain::escape_html(fmt::format("{}", fmt::join(story.lines, "\n"))));
   html += metric_table(page.results);
   if (!page.experiment.is_null())
-    html += "<h2>Experiment</h2><pre>" + escape_html(page.experiment.dump(2)) + "</pre>\n";
-  return page_html(page.title, html);
+    html += "<h2>Experiment</h2><pre>" + explain::escape_html(page.experiment.dump(2)) + "</pre>\n";
+  return explain::page_html(page.title, html);
 }
 
 Page read_page(const std::filesystem::path& folder) {
@@ -135,7 +139,7 @@ Page read_page(const std::filesystem::path& folder) {
   std::sort(files.begin(), files.end());
   std::ranges::for_each(files, support::inherit_privacy);
   if (std::filesystem::is_directory(folder / kResultsFolder))
-    for (const std::filesystem::path& file : findings_below(folder / kResultsFolder, ".json"))
+    for (const std::filesystem::path& file : experiment::findings_below(folder / kResultsFolder, ".json"))
       if (is_regular_file(file)) files.push_back(file);
   Page page;
   page.findings = findings_of_folder(folder);
@@ -148,10 +152,11 @@ Page read_page(const std::filesystem::path& folder) {
   for (const std::filesystem::path& file : files) {
     const std::string name = file.filename().string();
     if (name.ends_with(".trace.jsonl")) page.traces.push_back({name, world::read_trace(file)});
-    if (name.ends_with(kModelRunSuffix)) page.model_runs.push_back(read_model_run(file));
+    if (name.ends_with(verbs::kModelRunSuffix)) page.model_runs.push_back(verbs::read_model_run(file));
     if (!name.ends_with(".json")) continue;
-    json document = read_json_file(file);
-    if (name.ends_with(kStudyCaseSuffix)) page.stories.push_back({name, read_story(Place(document, file.string()))});
+    json document = support::read_json_file(file);
+    if (name.ends_with(targets::kStudyCaseSuffix))
+      page.stories.push_back({name, targets::read_story(Place(document, file.string()))});
     const auto is_copy = [&](const json& other) {
       return other.at("verdicts") == document.at("verdicts") &&
              text_or_empty(other, "command") == text_or_empty(document, "command") &&

@@ -44,7 +44,7 @@ struct Page {
   nlohmann::json experiment;            // null when there is none
   std::vector<nlohmann::json> results;  // as `--json` writes them
   std::vector<PageTrace> traces;
-  std::vector<ModelRunFile> model_runs;
+  std::vector<verbs::ModelRunFile> model_runs;
   std::vector<PageStory> stories;
   std::vector<PageLink> links;
   std::vector<PageLink> findings = {};

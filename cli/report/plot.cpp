@@ -20,7 +20,7 @@ namespace {
 using nlohmann::json;
 
 // By point; empty where the point lacks the metric.
-using MetricSamples = std::vector<std::optional<chart::Sample>>;
+using MetricSamples = std::vector<std::optional<explain::chart::Sample>>;
 
 struct SweptMetric {
   std::string name;
@@ -34,7 +34,7 @@ std::vector<SweptMetric> read_metrics(const json& points, const char* member, co
     if (!points[point].contains(member)) continue;
     for (const auto& [name, value] : points[point].at(member).items()) {
       const double mean = (value.is_object() ? value.at("mean") : value).get<double>();
-      chart::Sample sample{0, mean, mean, mean};
+      explain::chart::Sample sample{0, mean, mean, mean};
       if (value.is_object()) sample = {0, mean, value.value("low", mean), value.value("high", mean)};
       by_name.try_emplace(prefix + name, points.size()).first->second[point] = sample;
     }
@@ -44,7 +44,7 @@ std::vector<SweptMetric> read_metrics(const json& points, const char* member, co
   return metrics;
 }
 
-bool same_mean(const std::optional<chart::Sample>& a, const std::optional<chart::Sample>& b) {
+bool same_mean(const std::optional<explain::chart::Sample>& a, const std::optional<explain::chart::Sample>& b) {
   return a && b ? std::abs(a->mean - b->mean) <= 1e-12 * std::abs(a->mean) : !a && !b;
 }
 
@@ -81,12 +81,12 @@ std::vector<SweptMetric> metrics_of(const json& points) {
 }
 
 std::string panel_figure(const Panel& panel, const SweptMetric& metric) {
-  chart::Chart chart{{metric.name, metric_unit(metric.name)}, {panel.axis, parameter_unit(panel.axis)}};
+  explain::chart::Chart chart{{metric.name, metric_unit(metric.name)}, {panel.axis, parameter_unit(panel.axis)}};
   chart.rows.name = fmt::format("{}", fmt::join(panel.series_by, ", "));
   if (panel.series_by.size() == 1) chart.rows.unit = parameter_unit(chart.rows.name);
-  const bool as_lines = !panel.x.empty() && panel.series.size() <= chart::kColours;
+  const bool as_lines = !panel.x.empty() && panel.series.size() <= explain::chart::kColours;
   for (const PanelSeries& members : panel.series) {
-    chart::Series series{as_lines ? members.name : members.values, {}};
+    explain::chart::Series series{as_lines ? members.name : members.values, {}};
     for (const std::size_t point : members.points) {
       if (!metric.samples[point]) continue;
       series.samples.push_back(*metric.samples[point]);
@@ -94,18 +94,21 @@ std::string panel_figure(const Panel& panel, const SweptMetric& metric) {
     }
     chart.series.push_back(std::move(series));  // also when empty: colours stay the same from metric to metric
   }
-  if (std::ranges::all_of(chart.series, [](const chart::Series& series) { return series.samples.empty(); })) return "";
-  if (!panel.x.empty()) return chart::figure(as_lines ? chart::lines(chart) : chart::heat_map(chart), metric.name);
+  if (std::ranges::all_of(chart.series, [](const explain::chart::Series& series) { return series.samples.empty(); }))
+    return "";
+  if (!panel.x.empty())
+    return explain::chart::figure(as_lines ? explain::chart::lines(chart) : explain::chart::heat_map(chart),
+                                  metric.name);
   chart.x = chart.rows;
-  return chart::figure(chart::dot_plot(chart), metric.name);
+  return explain::chart::figure(explain::chart::dot_plot(chart), metric.name);
 }
 
 std::string constants_table(const std::vector<SweptMetric>& metrics) {
   std::string rows;
   for (const SweptMetric& metric : metrics)
     if (is_constant(metric))
-      rows += fmt::format("<tr><td>{}</td><td class=number>{:.6g}</td><td>{}</td></tr>\n", escape_html(metric.name),
-                          metric.samples.front()->mean, metric_unit(metric.name));
+      rows += fmt::format("<tr><td>{}</td><td class=number>{:.6g}</td><td>{}</td></tr>\n",
+                          explain::escape_html(metric.name), metric.samples.front()->mean, metric_unit(metric.name));
   if (rows.empty()) return "";
   return "<h2>The same at every point</h2><div class=scroll><table><thead><tr><th>metric</th>"
          "<th style=\"text-align:right\">mean</th><th>unit</th></tr></thead><tbody>\n" +
@@ -117,12 +120,12 @@ std::size_t column_of(const json& table, const json& name) {
   return static_cast<std::size_t>(std::find(columns.begin(), columns.end(), name) - columns.begin());
 }
 
-chart::Chart table_chart(const json& table, const json& plotted) {
-  chart::Chart chart{{plotted.get<std::string>()}, {table.at("drawn_over").get<std::string>()}};
+explain::chart::Chart table_chart(const json& table, const json& plotted) {
+  explain::chart::Chart chart{{plotted.get<std::string>()}, {table.at("drawn_over").get<std::string>()}};
   const std::string line_of = table.at("line_of").get<std::string>();
   const std::size_t x = column_of(table, chart.x.name);
   const std::size_t y = column_of(table, plotted);
-  std::map<std::string, std::vector<chart::Sample>> lines;
+  std::map<std::string, std::vector<explain::chart::Sample>> lines;
   for (const json& row : table.at("rows")) {
     if (!row.at(x).is_number() || !row.at(y).is_number()) continue;
     const double value = row.at(y).get<double>();
@@ -139,7 +142,7 @@ chart::Chart table_chart(const json& table, const json& plotted) {
 std::string table_charts(const json& table) {
   std::string html;
   for (const json& plotted : table.at("plotted"))
-    html += chart::figure(chart::lines(table_chart(table, plotted)), plotted.get<std::string>());
+    html += explain::chart::figure(explain::chart::lines(table_chart(table, plotted)), plotted.get<std::string>());
   return html;
 }
 
@@ -153,16 +156,16 @@ std::string sweep_section(const json& result) try {
       "confidence intervals.</p>\n";
   if (!layout.dependent.empty())
     html += fmt::format("<p class=dim>These vary together with the plotted parameters (see sweep.csv): {}.</p>\n",
-                        escape_html(fmt::format("{}", fmt::join(layout.dependent, ", "))));
+                        explain::escape_html(fmt::format("{}", fmt::join(layout.dependent, ", "))));
   std::vector<std::string> links;
   std::string figures;
   for (const SweptMetric& metric : metrics) {
     if (is_constant(metric)) continue;
     // A report may show several sweeps.
     const std::string anchor = fmt::format("figure-{:x}-{}", std::hash<json>{}(points->front()), links.size());
-    links.push_back(fmt::format("<a href=\"#{}\">{}</a>", anchor, escape_html(metric.name)));
+    links.push_back(fmt::format("<a href=\"#{}\">{}</a>", anchor, explain::escape_html(metric.name)));
     figures += fmt::format("<a id={}></a><h2>{}</h2>\n", anchor,
-                           escape_html(metric.name + (metric.alias.empty() ? "" : " = " + metric.alias)));
+                           explain::escape_html(metric.name + (metric.alias.empty() ? "" : " = " + metric.alias)));
     for (const Panel& panel : layout.panels) figures += panel_figure(panel, metric);
   }
   if (links.size() > 1) html += fmt::format("<p>Figures: {}</p>\n", fmt::join(links, ", "));

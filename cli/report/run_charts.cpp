@@ -27,8 +27,8 @@ std::string run_figures_html(const VerbResult& result) {
   return html + "</tbody></table></div>\n";
 }
 
-std::vector<chart::Mark> marks_of_faults(const nlohmann::json& faults) {
-  std::vector<chart::Mark> marks;
+std::vector<explain::chart::Mark> marks_of_faults(const nlohmann::json& faults) {
+  std::vector<explain::chart::Mark> marks;
   for (const nlohmann::json& fault : faults) {
     std::string text = fault.at("kind");
     if (fault.contains("process")) text += " of " + fault["process"].dump();
@@ -39,37 +39,40 @@ std::vector<chart::Mark> marks_of_faults(const nlohmann::json& faults) {
 
 }  // namespace
 
-std::string throughput_svg(const nlohmann::json& operations, std::vector<chart::Mark> faults) {
+std::string throughput_svg(const nlohmann::json& operations, std::vector<explain::chart::Mark> faults) {
   constexpr std::size_t kMostMarks = 20;  // churn has no end of them
   faults.resize(std::min(faults.size(), kMostMarks));
-  chart::CurveChart chart{{"Operations per second"}, {"Time since the start", "s"}, {chart::Curve()}, faults, true};
+  explain::chart::CurveChart chart{
+      {"Operations per second"}, {"Time since the start", "s"}, {explain::chart::Curve()}, faults, true};
   for (const nlohmann::json& row : operations.value("per_second", nlohmann::json::array()))
     chart.curves[0].points.push_back({{row.at(0), row.at(1), row.at(1), row.at(1)}});
-  return chart.curves[0].points.empty() ? "" : chart::draw_curves(chart);
+  return chart.curves[0].points.empty() ? "" : explain::chart::draw_curves(chart);
 }
 
 std::string distribution_svg(const nlohmann::json& operations) {
-  chart::CurveChart chart{{"Completed within", "%"}, {"Latency", "ms"}, {chart::Curve()}, {}, true};
+  explain::chart::CurveChart chart{{"Completed within", "%"}, {"Latency", "ms"}, {explain::chart::Curve()}, {}, true};
   for (const nlohmann::json& pair : operations.value("latency_ms", nlohmann::json::array())) {
     const double percent = 100 * pair.at(0).get<double>();
     chart.curves[0].points.push_back({{pair.at(1), percent, percent, percent}});
   }
-  return chart.curves[0].points.empty() ? "" : chart::draw_curves(chart);
+  return chart.curves[0].points.empty() ? "" : explain::chart::draw_curves(chart);
 }
 
 std::string run_page(const VerbResult& result) {
-  const nlohmann::json object = to_json(result);
-  std::string html = frame_html(object);
+  const nlohmann::json object = experiment::to_json(result);
+  std::string html = explain::frame_html(object);
   for (const std::string& line : result.lines)
     if (line.starts_with("note: ") || line.starts_with("strategy ") || line.starts_with("warning: "))
-      html += "<p class=gap>" + escape_html(line) + "</p>\n";
+      html += "<p class=gap>" + explain::escape_html(line) + "</p>\n";
   html += run_figures_html(result);
   const nlohmann::json operations = object.value("operations", nlohmann::json::object());
   const std::string timeline = throughput_svg(operations, marks_of_faults(object.value("faults", nlohmann::json())));
-  if (!timeline.empty()) html += "<h2>Throughput over time</h2>" + chart::figure(timeline, "throughput");
+  if (!timeline.empty()) html += "<h2>Throughput over time</h2>" + explain::chart::figure(timeline, "throughput");
   const std::string distribution = distribution_svg(operations);
-  if (!distribution.empty()) html += "<h2>Distribution of latency</h2>" + chart::figure(distribution, "distribution");
-  return page_html(fmt::format("Parley: {} {}", result.verb, result.file), html + verdict_table({object}));
+  if (!distribution.empty())
+    html += "<h2>Distribution of latency</h2>" + explain::chart::figure(distribution, "distribution");
+  return explain::page_html(fmt::format("Parley: {} {}", result.verb, result.file),
+                            html + explain::verdict_table({object}));
 }
 
 }  // namespace parley::cli

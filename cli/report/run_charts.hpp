@@ -10,7 +10,7 @@
 namespace parley::cli {
 
 // `operations` is as describe_operations() gives it. The charts are SVG documents, and empty without anything to draw.
-std::string throughput_svg(const nlohmann::json& operations, std::vector<chart::Mark> faults);
+std::string throughput_svg(const nlohmann::json& operations, std::vector<explain::chart::Mark> faults);
 std::string distribution_svg(const nlohmann::json& operations);
 
 // The page of a run on this machine.

@@ -10,15 +10,15 @@ namespace parley::cli {
 namespace {
 
 std::string table_cell(const nlohmann::json& cell) {
-  if (cell.is_string()) return "<td>" + escape_html(cell.get<std::string>()) + "</td>";
-  return "<td class=\"number\">" + (cell.is_number() ? table_number(cell.get<double>()) : "") + "</td>";
+  if (cell.is_string()) return "<td>" + explain::escape_html(cell.get<std::string>()) + "</td>";
+  return "<td class=\"number\">" + (cell.is_number() ? verbs::table_number(cell.get<double>()) : "") + "</td>";
 }
 
 std::string table_html(const nlohmann::json& table) {
   constexpr std::size_t kMostRows = 500;  // files have all
   std::string html = "<div class=scroll><table><thead><tr>";
   for (const nlohmann::json& column : table.at("columns"))
-    html += "<th>" + escape_html(column.get<std::string>()) + "</th>";
+    html += "<th>" + explain::escape_html(column.get<std::string>()) + "</th>";
   html += "</tr></thead><tbody>\n";
   std::size_t shown = 0;
   for (const nlohmann::json& row : table.at("rows")) {
@@ -40,7 +40,7 @@ std::string table_sections(const nlohmann::json& result) try {
   if (tables == result.end()) return "";
   std::string html;
   for (const nlohmann::json& table : *tables) {
-    html += fmt::format("<h2>{}</h2>\n", escape_html(table.at("caption").get<std::string>()));
+    html += fmt::format("<h2>{}</h2>\n", explain::escape_html(table.at("caption").get<std::string>()));
     if (table.contains("drawn_over")) html += table_charts(table);
     html += table_html(table);
   }

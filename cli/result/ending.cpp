@@ -42,19 +42,20 @@ std::filesystem::path file_of_result(const Command& command, const VerbResult& r
 std::string next_step(const Command& command, const nlohmann::json& result) {
   const std::string verdict = support::text_or_empty(result, "verdict");
   if (verdict == "unknown") return "next: the note beside each such property says what it lacks\n";
-  if (command.verb_has(VerbRow::kReplays)) return "";
+  if (command.verb_has(verbs::VerbRow::kReplays)) return "";
   for (const nlohmann::json& explanation : support::member_or_null(result, "explanations"))
-    if (explanation.contains("replay")) return "next: " + printable(explanation.at("replay")) + '\n';
+    if (explanation.contains("replay")) return "next: " + explain::printable(explanation.at("replay")) + '\n';
   for (const nlohmann::json& one : result.at("verdicts"))
-    if (const InputKind* kind = kind_of_input(one.value("evidence", "")); kind != nullptr && kind->verbs == "replay")
-      return "next: " + printable(replay_command(command, {one.value("evidence", "")})) + '\n';
-  return "next: " + printable(shell_line({program_invocation_name, "report", command.out})) + '\n';
+    if (const targets::InputKind* kind = targets::kind_of_input(one.value("evidence", ""));
+        kind != nullptr && kind->verbs == "replay")
+      return "next: " + explain::printable(targets::replay_command(command, {one.value("evidence", "")})) + '\n';
+  return "next: " + explain::printable(cluster::shell_line({program_invocation_name, "report", command.out})) + '\n';
 }
 
 }  // namespace
 
 bool prints_only_rows(const Command& command) {
-  return command.verb_has(VerbRow::kRows) && isatty(STDOUT_FILENO) == 0 && !command.required;
+  return command.verb_has(verbs::VerbRow::kRows) && isatty(STDOUT_FILENO) == 0 && !command.required;
 }
 
 bool prints_brief_scope(const Command& command) {
@@ -66,58 +67,61 @@ void keep_result(const std::filesystem::path& file, const nlohmann::json& result
     const nlohmann::json earlier = nlohmann::json::parse(std::ifstream(file), nullptr, false);
     const std::string verb = support::text_or_empty(earlier, "verb");
     if (support::text_or_empty(earlier, "command") != support::text_or_empty(result, "command") ||
-        frame_of(earlier).verdict == "violated" || verb_row(verb).has(VerbRow::kMeasures))
-      move_aside({file});
+        explain::frame_of(earlier).verdict == "violated" || verbs::verb_row(verb).has(verbs::VerbRow::kMeasures))
+      experiment::move_aside({file});
   }
-  write_atomically(file, faults::write_json(result, 2) + "\n", false);
+  experiment::write_atomically(file, support::write_json(result, 2) + "\n", false);
 }
 
 std::string verdict_lines(const VerbResult& result, const std::string& summary) {
-  const ResultFrame frame = frame_of(to_json(result));
+  const explain::ResultFrame frame = explain::frame_of(experiment::to_json(result));
   std::string text =
-      wrapped_line("verdict: " + frame.headline + (summary.empty() ? "" : "; ") + summary + frame.caveat);
+      explain::wrapped_line("verdict: " + frame.headline + (summary.empty() ? "" : "; ") + summary + frame.caveat);
   for (const PropertyVerdict& verdict : result.verdicts)
-    if (verdict.reason == VerdictReason::kTooWeak) text += verdict.note + '\n';
+    if (verdict.reason == experiment::VerdictReason::kTooWeak) text += verdict.note + '\n';
   return text;
 }
 
 int end_verb(const Command& command, VerbResult& result, const std::function<void()>& save,
              const ClosingRemarks& remarks) {
-  const bool speaks = ranks() == nullptr || ranks()->rank() == 0;
-  const bool is_saved = !save || !speaks || status_after_storing(kExitHolds, save) == kExitHolds;
-  settle_result(command, result);
-  const ExitStatus status = exit_status(result);
+  const bool speaks = experiment::ranks() == nullptr || experiment::ranks()->rank() == 0;
+  const bool is_saved =
+      !save || !speaks || status_after_storing(experiment::kExitHolds, save) == experiment::kExitHolds;
+  verbs::settle_result(command, result);
+  const experiment::ExitStatus status = experiment::exit_status(result);
   if (!speaks) return status;
-  const nlohmann::json object = to_json(result);
+  const nlohmann::json object = experiment::to_json(result);
   if (!command.quiet && !result.verdicts.empty() && !remarks.has_only_rows) {
-    const ResultFrame frame = frame_of(object);
-    say("\n{}{}", verdict_lines(result, remarks.summary), remarks.causes);
+    const explain::ResultFrame frame = explain::frame_of(object);
+    support::say("\n{}{}", verdict_lines(result, remarks.summary), remarks.causes);
     // Programs read whole lines. Those of a campaign are so long that they are always wrapped.
     const bool is_campaign = !remarks.summary.empty();
     const bool wraps = isatty(STDOUT_FILENO) != 0 || is_campaign;
     const bool is_brief = is_campaign && prints_brief_scope(command) && result.details.contains("scope");
-    for (const std::string& line : is_brief ? brief_scope(scope_of(result)) : frame.scope)
-      say_text(wraps ? wrapped_line(line) : printable(line) + '\n');
-    for (const std::string& line : frame.gaps) say("{}\n", printable(line));
-    say_text(remarks.advice.empty() ? next_step(command, object) : remarks.advice);
+    for (const std::string& line : is_brief ? brief_scope(experiment::scope_of(result)) : frame.scope)
+      support::say_text(wraps ? explain::wrapped_line(line) : explain::printable(line) + '\n');
+    for (const std::string& line : frame.gaps) support::say("{}\n", explain::printable(line));
+    support::say_text(remarks.advice.empty() ? next_step(command, object) : remarks.advice);
   }
   try {
     if (!result.verdicts.empty()) keep_result(file_of_result(command, result), object);
   } catch (const EnvironmentError& error) {  // a verb without other files also works in a read-only folder
-    if (is_saved && !command.quiet) complain(std::string("warning: ") + error.what());
+    if (is_saved && !command.quiet) support::complain(std::string("warning: ") + error.what());
   }
-  return status_after_storing(is_saved || status == kExitViolated ? status : kExitUnusable, [&] {
-    if (command.json) write_text(*command.json, faults::write_json(object, 2) + "\n");
-  });
+  return status_after_storing(is_saved || status == experiment::kExitViolated ? status : experiment::kExitUnusable,
+                              [&] {
+                                if (command.json)
+                                  experiment::write_text(*command.json, support::write_json(object, 2) + "\n");
+                              });
 }
 
-int status_after_storing(ExitStatus status, const std::function<void()>& store) {
+int status_after_storing(experiment::ExitStatus status, const std::function<void()>& store) {
   try {
     store();
     return status;
   } catch (const EnvironmentError& error) {
-    complain(error.what());
-    return status == kExitViolated ? kExitViolated : kExitUnusable;
+    support::complain(error.what());
+    return status == experiment::kExitViolated ? experiment::kExitViolated : experiment::kExitUnusable;
   }
 }
 

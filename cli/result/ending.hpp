@@ -32,6 +32,6 @@ std::string verdict_lines(const VerbResult& result, const std::string& summary =
 
 // The exit status of a verb whose results have been told and are yet to be stored: where that fails, says so on
 // standard error, and only a violation counts for more.
-int status_after_storing(ExitStatus status, const std::function<void()>& store);
+int status_after_storing(experiment::ExitStatus status, const std::function<void()>& store);
 
 }  // namespace parley::cli

@@ -11,11 +11,11 @@
 namespace parley::cli {
 
 // As the member `explanations` of a result has it.
-nlohmann::json explained_json(const ExplainedTrace& one);
-std::string explained_page(const ExplainedTrace& one, const VerbResult& result);
+nlohmann::json explained_json(const targets::ExplainedTrace& one);
+std::string explained_page(const targets::ExplainedTrace& one, const VerbResult& result);
 const char* label_of_file(const std::filesystem::path& path);
 
-int finish_explained(const Command& command, const VerbResult& result, const ExplainedTraces& traces);
+int finish_explained(const Command& command, const VerbResult& result, const targets::ExplainedTraces& traces);
 
 // Writes to `out` the viewers of the page's traces, which lie in `folder`, and adds their links and explanations.
 void add_viewers(const Command& command, const std::filesystem::path& folder, const std::filesystem::path& out,

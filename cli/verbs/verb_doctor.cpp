@@ -36,7 +36,7 @@ bool succeeds_in_child(bool (*attempt)()) {
 
 std::optional<std::string> output_if_it_runs(const std::vector<std::string>& words) {
   try {
-    ToolRun run = run_until_stopped(words, nullptr);
+    modules::ToolRun run = modules::run_until_stopped(words, nullptr);
     if (run.status != 0) return std::nullopt;
     return std::move(run.output);
   } catch (const EnvironmentError&) {
@@ -68,7 +68,7 @@ std::string remedy_for_rust() {
 }
 
 std::string remedy_for_compiler() try {
-  std::vector<std::string> words = compiler_command();
+  std::vector<std::string> words = modules::compiler_command();
   if (words.empty()) return "use a whole installation of Parley";
   const std::vector<std::string> compiler = words;
   for (const char* header : {"boost/unordered/unordered_flat_map.hpp", "fmt/format.h", "nlohmann/json.hpp"})
@@ -76,14 +76,15 @@ std::string remedy_for_compiler() try {
   words.insert(words.end(), {"-c", "-x", "c++", "/dev/null", "-o", "/dev/null"});
   std::string remedy =
       unless_it_runs(words, words.front() + " fails; it needs GCC 16, libfmt-dev, nlohmann-json3-dev and Boost 1.81");
-  if (remedy.empty()) describe_toolchain(compiler);  // refuses one that is too old
+  if (remedy.empty()) modules::describe_toolchain(compiler);  // refuses one that is too old
   return remedy;
 } catch (const EnvironmentError& refusal) {
   return refusal.what();
 }
 
 std::string remedy_for_tracer() {
-  const bool is_at_hand = !installation().build.empty() || exists(installation().modules / "parley-tracer");
+  const bool is_at_hand =
+      !modules::installation().build.empty() || exists(modules::installation().modules / "parley-tracer");
   return is_at_hand ? "" : "build Parley with libseccomp-dev";
 }
 
@@ -138,15 +139,17 @@ std::vector<OptionalFeature> optional_features() {
 int run_doctor(const Command& command) {
   VerbResult result;
   result.verb = command.verb;
-  result.facts["examples"] = installation().data / "examples";
-  if (!command.quiet) say("Built-in protocols and proofs need nothing more. Examples: {}\n", result.facts["examples"]);
+  result.facts["examples"] = modules::installation().data / "examples";
+  if (!command.quiet)
+    support::say("Built-in protocols and proofs need nothing more. Examples: {}\n", result.facts["examples"]);
   for (const auto& [name, purpose, remedy] : optional_features()) {
     result.facts[name] = remedy.empty() ? "works" : "missing: " + remedy;
-    if (!command.quiet) say("{:<33} {}\n", purpose, result.facts[name]);
+    if (!command.quiet) support::say("{:<33} {}\n", purpose, result.facts[name]);
   }
-  if (!command.quiet) say("\nWithout root, conda-forge has python, go, rust, openjdk, nodejs, gdb and openssh.\n");
-  store(result, {}, command.json);
-  return kExitHolds;
+  if (!command.quiet)
+    support::say("\nWithout root, conda-forge has python, go, rust, openjdk, nodejs, gdb and openssh.\n");
+  experiment::store(result, {}, command.json);
+  return experiment::kExitHolds;
 }
 
 }  // namespace parley::cli

@@ -12,13 +12,13 @@ int run_keygen(const Command& command) {
   const bool found = std::filesystem::exists(file);
   const tcp::Identity identity = found ? tcp::Identity::load(file) : tcp::Identity::generate();
   if (!found) identity.save(file);
-  if (!found) mark_key_unused(file, identity.public_key());
+  if (!found) deploy::mark_key_unused(file, identity.public_key());
   if (found && !command.quiet) fmt::print(stderr, "parley: {} exists already; this is its public key\n", file);
-  VerbResult result = empty_result(command.verb, file);
+  VerbResult result = verbs::empty_result(command.verb, file);
   result.facts["public_key"] = tcp::to_text(identity.public_key());
-  if (!command.quiet) say("{}\n", result.facts["public_key"]);
-  store(result, command.out, command.json);
-  return kExitHolds;
+  if (!command.quiet) support::say("{}\n", result.facts["public_key"]);
+  experiment::store(result, command.out, command.json);
+  return experiment::kExitHolds;
 }
 
 }  // namespace parley::cli

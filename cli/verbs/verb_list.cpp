@@ -19,10 +19,10 @@ struct Cell {
   std::string reason;  // of an empty cell, or a remark
 };
 
-std::vector<std::pair<std::string, Cell>> row_of(const ProtocolSummary& entry, const Command& command) {
+std::vector<std::pair<std::string, Cell>> row_of(const modules::ProtocolSummary& entry, const Command& command) {
   const bool is_users = entry.file.empty();
-  const std::optional<Proof> proof =
-      entry.name.empty() ? std::nullopt : proof_of(entry.name, is_users ? command.source : "");
+  const std::optional<verbs::Proof> proof =
+      entry.name.empty() ? std::nullopt : verbs::proof_of(entry.name, is_users ? command.source : "");
   std::vector<std::string> names(entry.models.begin(), entry.models.end());
   const auto cell = [&] {
     return Cell{!names.empty(),
@@ -30,13 +30,13 @@ std::vector<std::pair<std::string, Cell>> row_of(const ProtocolSummary& entry, c
   };
   const Cell of_automata = cell();
   if (proof) names.push_back(proof->file.filename().string());
-  const Cell mapped = proof && is_users && refinement_of(entry.name) == nullptr ? of_automata : cell();
+  const Cell mapped = proof && is_users && verbs::refinement_of(entry.name) == nullptr ? of_automata : cell();
   if (proof && !proof->scope.empty()) names.back() += " (" + proof->scope + ")";
   return {{"verify", cell()},     {"explore", {true, ""}}, {"simulate", {true, ""}},
           {"attack", {true, ""}}, {"up", {true, ""}},      {"conform", mapped}};
 }
 
-std::vector<std::pair<std::string, Cell>> row_of(const StudySummary& entry, const Command&) {
+std::vector<std::pair<std::string, Cell>> row_of(const modules::StudySummary& entry, const Command&) {
   const std::string computed = "a study: it is computed, and no process runs";
   const std::string unanswered = "the study has no answer for it";
   std::vector<std::pair<std::string, Cell>> row{{"verify", {false, computed}}};
@@ -67,25 +67,27 @@ void add_rows(const Entries& entries, const Command& command, std::string& text,
 }
 
 int list_kernels(const Command& command, const std::atomic<bool>& stop) {
-  if (command.quiet && !command.json) return kExitHolds;  // nobody would learn the rates
-  const VerbResult kernels = plugin<KernelsPlugin>().measure(command.threads, stop, [&](const std::string& line) {
-    if (command.quiet) return;
-    say("{}\n", line);
-    flush_output();
-  });
-  return status_after_storing(exit_status(kernels), [&] { store(kernels, command.out, command.json); });
+  if (command.quiet && !command.json) return experiment::kExitHolds;  // nobody would learn the rates
+  const VerbResult kernels =
+      modules::plugin<verbs::KernelsPlugin>().measure(command.threads, stop, [&](const std::string& line) {
+        if (command.quiet) return;
+        support::say("{}\n", line);
+        support::flush_output();
+      });
+  return status_after_storing(experiment::exit_status(kernels),
+                              [&] { experiment::store(kernels, command.out, command.json); });
 }
 
 int list_kinds(const Command& command) {
   VerbResult result;
   result.verb = "list";
-  for (const InputKind& kind : input_kinds()) {
-    if (!command.quiet) say("{:<31} {:<21} {}\n", kind.name, kind.endings, kind.verbs);
+  for (const targets::InputKind& kind : targets::input_kinds()) {
+    if (!command.quiet) support::say("{:<31} {:<21} {}\n", kind.name, kind.endings, kind.verbs);
     result.details["kinds"].push_back(
         {{"name", kind.name}, {"endings", kind.endings}, {"verbs", kind.verbs}, {"page", kind.page}});
   }
-  store(result, command.out, command.json);
-  return kExitHolds;
+  experiment::store(result, command.out, command.json);
+  return experiment::kExitHolds;
 }
 
 }  // namespace
@@ -96,14 +98,14 @@ int run_list(const Command& command, const std::atomic<bool>& stop) {
   VerbResult result;
   result.verb = "list";
   std::string text = fmt::format("{:<22} {:<11}", "protocol", "family");
-  for (const auto& [verb, cell] : row_of(ProtocolSummary{}, command)) text += fmt::format(" {:<9}", verb);
+  for (const auto& [verb, cell] : row_of(modules::ProtocolSummary{}, command)) text += fmt::format(" {:<9}", verb);
   text += '\n';
   std::string reasons;
-  add_rows(protocol_summaries(), command, text, reasons, result);
-  add_rows(study_summaries(), command, text, reasons, result);
-  if (!command.quiet) say("{}\n{}", text, reasons);
-  store(result, command.out, command.json);
-  return kExitHolds;
+  add_rows(modules::protocol_summaries(), command, text, reasons, result);
+  add_rows(modules::study_summaries(), command, text, reasons, result);
+  if (!command.quiet) support::say("{}\n{}", text, reasons);
+  experiment::store(result, command.out, command.json);
+  return experiment::kExitHolds;
 }
 
 }  // namespace parley::cli

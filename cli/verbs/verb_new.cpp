@@ -30,9 +30,10 @@ constexpr std::string_view kReservedNames =
 // Whether a function or namespace of Parley's has that name: the protocol's namespace would collide with it.
 bool is_declared_by_parley(const std::string& name) {
   for (const char* folder : {"support", "protocols/core", "faults", "net/world", "net/sim", "net/store"}) {
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(installation().includes.front() / folder)) {
+    for (const auto& entry :
+         std::filesystem::recursive_directory_iterator(modules::installation().includes.front() / folder)) {
       if (entry.path().extension() != ".hpp") continue;
-      const std::string text = read_file(entry.path());
+      const std::string text = support::read_file(entry.path());
       if (text.find(" " + name + "(") != std::string::npos || text.find(" " + name + "::") != std::string::npos ||
           text.find("::" + name + " {") != std::string::npos)
         return true;
@@ -51,18 +52,18 @@ std::string protocol_name_for(const std::filesystem::path& folder) {
   // With a built-in name, forgetting --source would silently check the built-in protocol.
   const bool usable = !name.empty() && std::isalpha(static_cast<unsigned char>(name[0])) != 0 &&
                       kReservedNames.find(" " + name + " ") == std::string_view::npos &&
-                      std::ranges::count(installation().protocols, name) == 0 && !is_declared_by_parley(name);
+                      std::ranges::count(modules::installation().protocols, name) == 0 && !is_declared_by_parley(name);
   return usable ? name : "my_" + name + (name == "test" ? "_protocol" : "");
 }
 
 // The file names the protocol or module, and a test imports it.
-std::string name_for_file(const std::filesystem::path& file, const InputKind& kind) {
+std::string name_for_file(const std::filesystem::path& file, const targets::InputKind& kind) {
   std::string name = file.stem();
   if (std::isalpha(static_cast<unsigned char>(name[0])) == 0 ||
       !std::ranges::all_of(name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; }))
     throw InputError(file.string(), "", "expected a name of letters, digits and underscores");
-  if (kind.target != &kProtocolTarget) return name;
-  if (name == "parley" || std::ranges::count(installation().protocols, name) > 0)
+  if (kind.target != &targets::kProtocolTarget) return name;
+  if (name == "parley" || std::ranges::count(modules::installation().protocols, name) > 0)
     throw InputError(file.string(), "",
                      "Parley has something of that name; choose another, such as my_" + file.filename().string());
   if (file.extension() != ".py" &&
@@ -81,10 +82,11 @@ StarterFiles starter_files(std::string_view sources, std::string_view kit, const
     replace_all(text, kStarterName, name);
     return text;
   };
-  const std::filesystem::path& data = installation().data;
+  const std::filesystem::path& data = modules::installation().data;
   StarterFiles files;
   const auto add = [&](const std::filesystem::path& file) {
-    if (is_regular_file(file) && file.has_extension()) files[renamed(file.filename())] = renamed(read_file(file));
+    if (is_regular_file(file) && file.has_extension())
+      files[renamed(file.filename())] = renamed(support::read_file(file));
   };
   std::istringstream words{std::string(sources)};
   for (std::string source; words >> source;) {
@@ -95,7 +97,7 @@ StarterFiles starter_files(std::string_view sources, std::string_view kit, const
   if (kit.empty()) return files;
   for (const std::filesystem::path& path : std::filesystem::recursive_directory_iterator(data / kit))
     if (const auto file = path.lexically_relative(data / kit); is_regular_file(path) && *file.begin() != "target")
-      files["parley" / file] = read_file(path);
+      files["parley" / file] = support::read_file(path);
   return files;
 }
 
@@ -105,23 +107,23 @@ int write_starter(const Command& command, const std::filesystem::path& folder, c
     if (std::filesystem::exists(std::filesystem::symlink_status(folder / file)))
       throw InputError((folder / file).string(), "", "exists already; nothing was written. Choose another folder");
   for (const auto& [file, text] : files) {
-    write_text(folder / file, text);
+    experiment::write_text(folder / file, text);
     if (text.starts_with("#!")) permissions(folder / file, std::filesystem::perms{0755});
-    if (!command.quiet && !file.has_parent_path()) say("wrote {}\n", (folder / file).string());
+    if (!command.quiet && !file.has_parent_path()) support::say("wrote {}\n", (folder / file).string());
   }
-  if (!command.quiet) say("\nIn that folder, check it with:\n  {}\n", next);
-  return kExitHolds;
+  if (!command.quiet) support::say("\nIn that folder, check it with:\n  {}\n", next);
+  return experiment::kExitHolds;
 }
 
 // The kind that the extension asks for. Any other name is that of a folder.
-const InputKind& kind_to_start(const std::filesystem::path& given) {
+const targets::InputKind& kind_to_start(const std::filesystem::path& given) {
   const std::string extension = given.extension();
   constexpr std::string_view kOfOthers = ".c .cc .cfg .cpp .h .java .js .json .jsonl .sh .toml .ts .txt .yaml";
-  const auto has_it = [&](const InputKind& kind) { return lists_word(kind.endings, extension); };
-  const bool is_file =
-      !is_directory(given) && (lists_word(kOfOthers, extension) || std::ranges::any_of(input_kinds(), has_it));
+  const auto has_it = [&](const targets::InputKind& kind) { return experiment::lists_word(kind.endings, extension); };
+  const bool is_file = !is_directory(given) && (experiment::lists_word(kOfOthers, extension) ||
+                                                std::ranges::any_of(targets::input_kinds(), has_it));
   std::string known;
-  for (const InputKind& kind : input_kinds()) {
+  for (const targets::InputKind& kind : targets::input_kinds()) {
     const std::string_view ending = kind.endings.substr(0, kind.endings.find(' '));
     if (!kind.starter.empty() && ending == (is_file ? extension : "/")) return kind;
     if (!kind.starter.empty() && ending.starts_with('.')) known.append(ending) += ", ";
@@ -132,7 +134,7 @@ const InputKind& kind_to_start(const std::filesystem::path& given) {
 
 int write_starter_of_kind(const Command& command) {
   const std::filesystem::path& given = command.files.front();
-  const InputKind& kind = kind_to_start(given);
+  const targets::InputKind& kind = kind_to_start(given);
   if (kind.endings.starts_with('/'))
     return write_starter(command, given, starter_files(kind.starter, "", protocol_name_for(given)), "parley tour .");
   return write_starter(
@@ -144,17 +146,18 @@ int write_servers_starter(const Command& command) {
   const std::filesystem::path& given = command.files.front();
   return write_starter(
       command, given.filename() == "servers.json" ? given.parent_path() : given,
-      starter_files(std::ranges::find(input_kinds(), "--servers", &InputKind::option)->starter, "", ""),
+      starter_files(std::ranges::find(targets::input_kinds(), "--servers", &targets::InputKind::option)->starter, "",
+                    ""),
       "parley attack servers.json --virtual-time");
 }
 
 }  // namespace
 
 int run_new(const Command& command) {
-  const std::string& language = command.own<ForeignCommand>().language;
+  const std::string& language = command.own<targets::ForeignCommand>().language;
   if (language != "c++") return write_node_starter(command, language);
   const bool wants_servers =
-      command.own<ServersCommand>().writes_starter || command.files.front().filename() == "servers.json";
+      command.own<targets::ServersCommand>().writes_starter || command.files.front().filename() == "servers.json";
   return wants_servers ? write_servers_starter(command) : write_starter_of_kind(command);
 }
 
@@ -168,10 +171,11 @@ int write_node_starter(const Command& command, const std::string& language) {
     return write_starter(command, folder, starter_files("go/broadcast", "kits/go/src/parley", ""),
                          "go build && parley attack --bin ./node" + options);
   if (language == "python")
-    return write_starter(command, folder,
-                         {{"node.py", read_file(installation().data / "examples/python/broadcast.py")},
-                          {"parley_node.py", read_file(installation().data / "python/parley_node.py")}},
-                         "parley attack --bin ./node.py" + options);
+    return write_starter(
+        command, folder,
+        {{"node.py", support::read_file(modules::installation().data / "examples/python/broadcast.py")},
+         {"parley_node.py", support::read_file(modules::installation().data / "python/parley_node.py")}},
+        "parley attack --bin ./node.py" + options);
   Command protocol = command;
   protocol.files = {folder / (protocol_name_for(folder) + ".rs")};
   return write_starter_of_kind(protocol);

@@ -35,9 +35,9 @@ std::vector<ReportPart> report_parts(const std::filesystem::path& given) {
   if (parts.empty()) throw InputError(given.string(), "", "expected at least one experiment (*.json)");
   std::ranges::sort(parts, {}, &ReportPart::file);
   for (ReportPart& part : parts) {
-    std::vector<SweepPoint> points = read_sweep(part.file, {});
+    std::vector<SweepPoint> points = verbs::read_sweep(part.file, {});
     const Experiment& first = points.front().experiment;
-    first.is_study ? find_study(first).validate(first) : check_points(points);
+    first.is_study ? modules::find_study(first).validate(first) : verbs::check_points(points);
     part.is_sweep = !points.front().at.empty();
   }
   return parts;
@@ -55,9 +55,9 @@ PropertyVerdict run_part(const ReportPart& part, Command command, const std::ato
   const auto begin = std::chrono::steady_clock::now();
   const int status = run_on_console(command, stop);
   const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;
-  index.links.push_back({name, name + "/" + (part.is_sweep ? kSweepPage : "index.html")});
-  const Verdict failed = status == kExitViolated ? Verdict::kViolated : Verdict::kUnknown;
-  return {name, status == kExitHolds ? Verdict::kHolds : failed, took.count(), command.verb};
+  index.links.push_back({name, name + "/" + (part.is_sweep ? verbs::kSweepPage : "index.html")});
+  const Verdict failed = status == experiment::kExitViolated ? Verdict::kViolated : Verdict::kUnknown;
+  return {name, status == experiment::kExitHolds ? Verdict::kHolds : failed, took.count(), command.verb};
 }
 
 Page run_parts(const Command& command, const std::atomic<bool>& stop, VerbResult& result) {
@@ -67,11 +67,12 @@ Page run_parts(const Command& command, const std::atomic<bool>& stop, VerbResult
     const PropertyVerdict& verdict = result.verdicts.emplace_back(run_part(part, command, stop, index));
     result.seconds += verdict.seconds;
     if (!command.quiet)
-      say("{:<32} {:<9} {:>7.1f} s  {}\n", verdict.property, to_string(verdict.verdict), verdict.seconds, verdict.note);
-    flush_output();
+      support::say("{:<32} {:<9} {:>7.1f} s  {}\n", verdict.property, to_string(verdict.verdict), verdict.seconds,
+                   verdict.note);
+    support::flush_output();
   }
-  settle_result(command, result);
-  index.results.push_back(to_json(result));
+  verbs::settle_result(command, result);
+  index.results.push_back(experiment::to_json(result));
   return index;
 }
 
@@ -81,22 +82,22 @@ int run_report(const Command& command, const std::atomic<bool>& stop) {
   const std::filesystem::path folder = command.files.front();
   const ReportOptions& given = command.own<ReportOptions>();
   const std::filesystem::path file = (command.out_given || given.run ? command.out : folder) / "index.html";
-  VerbResult result = empty_result(command.verb, folder);
+  VerbResult result = verbs::empty_result(command.verb, folder);
   Page page = given.run ? run_parts(command, stop, result) : read_page(folder);
   if (!given.run)
     for (auto* links : {&page.links, &page.findings})
       for (PageLink& link : *links) link.path = std::filesystem::proximate(folder / link.path, file.parent_path());
   page.notes = given.notes;
   add_viewers(command, folder, file.parent_path(), page);
-  write_text(file, to_html(page));
+  experiment::write_text(file, to_html(page));
   for (const PageLink& finding : page.findings)
-    if (!command.quiet) say("finding: {}\n", printable(finding.text));
+    if (!command.quiet) support::say("finding: {}\n", explain::printable(finding.text));
   result.metrics["findings"] = static_cast<double>(page.findings.size());
-  if (!command.quiet) say("page: {}\n", file.string());
+  if (!command.quiet) support::say("page: {}\n", file.string());
   result.metrics["results"] = static_cast<double>(given.run ? page.links.size() : page.results.size());
   result.metrics["traces"] = static_cast<double>(page.traces.size());
-  store(result, command.out, command.json);
-  return exit_status(result);
+  experiment::store(result, command.out, command.json);
+  return experiment::exit_status(result);
 }
 
 }  // namespace parley::cli

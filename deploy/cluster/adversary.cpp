@@ -7,7 +7,7 @@
 #include "net/world/trace.hpp"
 #include "protocols/core/reflect/access.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 FaultyKeys load_faulty_keys(const std::filesystem::path& folder, const ProcessSet& faulty) {
   FaultyKeys keys;
@@ -17,8 +17,7 @@ FaultyKeys load_faulty_keys(const std::filesystem::path& folder, const ProcessSe
   return keys;
 }
 
-RealAdversary::RealAdversary(ErasedConfig config, FaultyKeys keys)
-    : config_(std::move(config)), keys_(std::move(keys)) {
+deploy::RealAdversary(ErasedConfig config, FaultyKeys keys) : config_(std::move(config)), keys_(std::move(keys)) {
   const auto example = Erased::Message::default_of(config_.table());
   signed_types_ = tcp::signed_types_within(reflect::const_ref(example));
 }
@@ -65,4 +64,4 @@ bool RealAdversary::sign_parts(reflect::Ref value) const {
   return has_all && !signature.empty();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -13,7 +13,7 @@
 #include "protocols/core/erased.hpp"
 #include "protocols/core/signing.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 using FaultyKeys = std::map<ProcessId, tcp::Identity>;
 
@@ -40,4 +40,4 @@ class RealAdversary {
   std::map<Bytes, std::vector<std::uint8_t>> overheard_;  // signatures, by the bytes that they cover
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct ClusterCommand {
   std::filesystem::path cluster;  // the cluster file; empty: none
@@ -14,4 +14,4 @@ struct ClusterCommand {
   bool ssh = false;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

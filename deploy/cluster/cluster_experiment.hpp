@@ -8,7 +8,7 @@
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Throws InputError.
 Experiment experiment_of(const tcp::Cluster& cluster);
@@ -34,4 +34,4 @@ auto with_places_of_cluster(const tcp::Cluster& cluster, Run&& run) {
 // Throws InputError when the key file `key` is not that of process `id`, which the cluster has, and says whose it is.
 void check_key(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

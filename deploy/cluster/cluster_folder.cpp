@@ -27,7 +27,7 @@
 #include "support/error.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count) {
   using Tcp = boost::asio::ip::tcp;
@@ -70,7 +70,7 @@ void make_anew(const std::filesystem::path& folder) {
   std::filesystem::remove_all(folder, error);
   std::filesystem::create_directories(folder / "keys", error);
   if (error) throw EnvironmentError("cannot make " + folder.string() + ": choose another folder with --out");
-  write_text(folder / kMark, "");
+  experiment::write_text(folder / kMark, "");
 }
 
 // Logs are kept apart by this name (WalIdentity), also those of clusters that were made from one experiment.
@@ -80,8 +80,8 @@ std::string new_name(const Experiment& experiment, std::uint64_t seed) {
 }
 
 bool uses_coin(const std::string& protocol) {
-  if (protocol_named(protocol) == nullptr) return false;
-  const auto example = Erased::Message::default_of(*loaded_module(protocol).table);
+  if (verbs::protocol_named(protocol) == nullptr) return false;
+  const auto example = Erased::Message::default_of(*modules::loaded_module(protocol).table);
   return tcp::may_hold_coin_shares(example.ref());
 }
 
@@ -103,7 +103,8 @@ void describe_cluster(const Experiment& experiment, tcp::Cluster& cluster) {
   cluster.parameters = experiment.parameters().json();
   cluster.parameters["t"] = experiment.t;
   cluster.beyond_resilience = experiment.beyond_resilience;
-  cluster.topology = experiment.network.topology.is_complete() ? nlohmann::json() : topology_as_list(experiment);
+  cluster.topology =
+      experiment.network.topology.is_complete() ? nlohmann::json() : experiment::topology_as_list(experiment);
   cluster.faults = experiment.document.value("faults", nlohmann::json());
   cluster.network = {};
   if (experiment.deploy.shape) cluster.network = experiment.document.value("network", nlohmann::json::object());
@@ -138,9 +139,9 @@ void retire_cluster_folder(const std::filesystem::path& folder, const std::files
       remove_all(entry.path(), error);
   std::vector<std::filesystem::path> paths;
   if (const std::filesystem::path merged = folder.string() + ".trace.jsonl"; is_regular_file(merged, error))
-    paths = files_of_trace(merged);
+    paths = experiment::files_of_trace(merged);
   paths.push_back(folder);
-  move_aside_within(out, paths);
+  experiment::move_aside_within(out, paths);
 }
 
 tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t processes,
@@ -160,8 +161,8 @@ tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t pro
     cluster.addresses.push_back(id < addresses.size() ? addresses[id] : tcp::Address{});
   }
   if (uses_coin(cluster.protocol))
-    cluster.coin = tcp::deal_coin(cluster, coin_scheme(honest_config<Erased>(experiment)));
-  write_atomically(cluster.file, tcp::to_json(cluster).dump(2) + "\n", generators == 0);
+    cluster.coin = tcp::deal_coin(cluster, coin_scheme(modules::honest_config<Erased>(experiment)));
+  experiment::write_atomically(cluster.file, tcp::to_json(cluster).dump(2) + "\n", generators == 0);
   return cluster;
 }
 
@@ -195,8 +196,8 @@ tcp::Cluster reopen_cluster_folder(const Experiment& experiment, const std::vect
                                      name, had.is_null() ? "not set" : had.dump()));
   wait_for_logs(folder);
   std::ranges::copy(addresses, cluster.addresses.begin());
-  write_atomically(cluster.file, tcp::to_json(cluster).dump(2) + "\n", true);
+  experiment::write_atomically(cluster.file, tcp::to_json(cluster).dump(2) + "\n", true);
   return cluster;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -8,7 +8,7 @@
 #include "experiment/experiment.hpp"
 #include "net/tcp/cluster.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // So many ports at which nodes can listen: from `first` on, or any if that is 0.
 std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count);
@@ -38,4 +38,4 @@ constexpr std::uint32_t first_of_generator(std::uint32_t total, std::uint32_t in
 // are deleted. Throws EnvironmentError.
 void retire_cluster_folder(const std::filesystem::path& folder, const std::filesystem::path& out);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

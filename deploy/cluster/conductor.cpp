@@ -12,7 +12,7 @@
 #include "verbs/replay/read_traces.hpp"
 #include "verbs/replay/replay_summary.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 using world::EventKind;
@@ -36,7 +36,7 @@ Experiment without_clocks(const Experiment& experiment) {
                                         {"deploy", "shape"},
                                         {"deploy", "peers_per_process"}})
     if (document.contains(section)) document[section].erase(member);
-  return parse_experiment(std::move(document), experiment.file);
+  return experiment::parse_experiment(std::move(document), experiment.file);
 }
 
 std::string describe_cued(const world::TraceStep& step) {
@@ -52,7 +52,7 @@ class Conductor {
       : cluster_(cluster),
         finding_(finding),
         life_(cluster, finding.cluster, stop),
-        adversary_(honest_config<Erased>(finding.experiment), std::move(keys)),
+        adversary_(modules::honest_config<Erased>(finding.experiment), std::move(keys)),
         seconds_(seconds) {
     const world::Trace& given = finding.trace;
     taken_ = {given.protocol, "node", given.seed, finding.experiment.document, "", given.faulty, std::nullopt, {}};
@@ -176,9 +176,9 @@ void set_aside_open(const ProtocolEntry& entry, const std::string& sought, VerbR
   for (PropertyVerdict& verdict : result.verdicts) {
     if (verdict.verdict != Verdict::kUnknown || verdict.property == sought) continue;
     if (!is_safety(verdict)) verdict.note = "the run ends with the finding";
-    if (!is_safety(verdict) || (has_evidence && is_untested(verdict))) open.push_back(verdict.property);
+    if (!is_safety(verdict) || (has_evidence && experiment::is_untested(verdict))) open.push_back(verdict.property);
   }
-  for (const std::string& property : open) set_aside(property, result);
+  for (const std::string& property : open) experiment::set_aside(property, result);
 }
 
 // Only a safety property is decided by the finding's steps.
@@ -189,7 +189,8 @@ PropertyVerdict judge_following(const ProtocolEntry& entry, const std::string& s
   const auto property = std::ranges::find(entry.properties, sought, &PropertyInfo::name);
   const bool is_decided = property != entry.properties.end() && property->kind == PropertyKind::kAlways &&
                           std::ranges::count(result.verdicts, sought, &PropertyVerdict::property) > 0;
-  if (sought.empty() || is_decided || exit_status(result) == kExitViolated) return {kFollowed, Verdict::kHolds, 0, all};
+  if (sought.empty() || is_decided || experiment::exit_status(result) == experiment::kExitViolated)
+    return {kFollowed, Verdict::kHolds, 0, all};
   return {kFollowed, Verdict::kUnknown, 0, fmt::format("{}, but these alone do not decide {}", all, sought)};
 }
 
@@ -202,12 +203,12 @@ StagedFinding stage_finding(world::Trace trace, const std::filesystem::path& fil
   if (trace.experiment.is_object() && is_alone) trace.experiment.erase("faults");  // its adversary is no strategy
   if (trace.experiment.contains("deploy") && trace.experiment["deploy"].is_object())
     trace.experiment["deploy"].erase("embedded");  // these nodes are Parley's own
-  for (const std::string& setting : settings) apply_setting(trace.experiment, setting);
+  for (const std::string& setting : settings) experiment::apply_setting(trace.experiment, setting);
   if (!trace.experiment.contains("protocol"))
     throw InputError(file.string(), "line 1", "expected the trace of a protocol, which nodes can run");
-  StagedFinding staged{{}, experiment_of(trace, file), {}, {}};
+  StagedFinding staged{{}, verbs::experiment_of(trace, file), {}, {}};
   staged.cluster = without_clocks(staged.experiment);
-  const ErasedConfig config = honest_config<Erased>(staged.experiment);
+  const ErasedConfig config = modules::honest_config<Erased>(staged.experiment);
   const std::uint32_t processes = process_count(config);
   if (trace.failure && trace.violation.empty()) trace.violation = kHandlersReturn.name;
   if (trace.failure && is_alone) wrap_timer(config, trace.failure->step);
@@ -229,7 +230,7 @@ VerbResult follow_finding(RunningCluster& cluster, const StagedFinding& finding,
   const std::string obstacle = conductor.conduct();
   world::Trace& taken = conductor.taken();
   const std::optional<world::FailedStep> failure = std::exchange(taken.failure, std::nullopt);
-  const ProtocolEntry& entry = find_protocol(finding.experiment);
+  const ProtocolEntry& entry = verbs::find_protocol(finding.experiment);
   entry.complete(finding.experiment, taken, SIZE_MAX);  // only the crashes lack a state
   VerbResult result = entry.replay(finding.experiment, taken);
   if (failure)
@@ -238,7 +239,7 @@ VerbResult follow_finding(RunningCluster& cluster, const StagedFinding& finding,
   const std::string& sought = finding.trace.violation;
   set_aside_open(entry, sought, result);
   result.verdicts.push_back(judge_following(entry, sought, obstacle, result));
-  add_scope({{}, {}, {{"finding", "only the steps of the finding, one at a time, on real nodes"}}}, result);
+  experiment::add_scope({{}, {}, {{"finding", "only the steps of the finding, one at a time, on real nodes"}}}, result);
   result.verb = "up";
   result.seed = taken.seed;
   result.seconds = cluster.seconds();
@@ -247,8 +248,8 @@ VerbResult follow_finding(RunningCluster& cluster, const StagedFinding& finding,
   if (failure || (own != result.verdicts.end() && own->verdict == Verdict::kViolated && result.traces.empty()))
     world::set_violation(taken, failure ? kHandlersReturn.name : sought, entry.properties);
   taken.failure = failure;
-  keep_real_run("up.trace.jsonl", std::move(taken), entry.properties, result);
+  verbs::keep_real_run("up.trace.jsonl", std::move(taken), entry.properties, result);
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -12,7 +12,7 @@
 #include "deploy/cluster/adversary.hpp"
 #include "deploy/cluster/life_cycle.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct StagedFinding {
   world::Trace trace;     // as nodes would record it
@@ -30,4 +30,4 @@ StagedFinding stage_finding(world::Trace trace, const std::filesystem::path& fil
 VerbResult follow_finding(RunningCluster& cluster, const StagedFinding& finding, FaultyKeys keys, double seconds,
                           const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -7,11 +7,11 @@
 #include "deploy/cluster/final_kills.hpp"
 #include "verbs/replay/before_crashes.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
-VerbResult replay_with_crashes(const Experiment& experiment, world::Trace trace, std::span<const NodeEnd> ends) {
-  for (const NodeEnd& end : std::views::reverse(ends)) {
+VerbResult replay_with_crashes(const Experiment& experiment, world::Trace trace, std::span<const verbs::NodeEnd> ends) {
+  for (const verbs::NodeEnd& end : std::views::reverse(ends)) {
     world::TraceStep crash;
     crash.kind = world::EventKind::kCrash;
     crash.process = end.process;
@@ -19,13 +19,13 @@ VerbResult replay_with_crashes(const Experiment& experiment, world::Trace trace,
     trace.steps.insert(trace.steps.begin() + static_cast<std::ptrdiff_t>(end.steps), std::move(crash));
   }
   // The plan only says who is faulty. The steps say from when.
-  for (const NodeEnd& end : ends) record_final_kills({{end.process, 1}}, experiment, trace);
+  for (const verbs::NodeEnd& end : ends) record_final_kills({{end.process, 1}}, experiment, trace);
   trace.dates_crashes = true;
-  return find_protocol(experiment).replay(with_recorded_faults(experiment, trace), trace);
+  return verbs::find_protocol(experiment).replay(with_recorded_faults(experiment, trace), trace);
 }
 
 bool is_unsafe(const Experiment& experiment, const PropertyVerdict& verdict) {
-  const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
+  const std::span<const PropertyInfo> properties = verbs::find_protocol(experiment).properties;
   const auto property = std::ranges::find(properties, verdict.property, &PropertyInfo::name);
   return verdict.verdict == Verdict::kViolated && property != properties.end() && !is_liveness(property->kind);
 }
@@ -36,13 +36,14 @@ void doubt(std::uint32_t killed, PropertyVerdict& verdict) {
       "violated unless a node was dead soon after its last step; the trace of p{} does not say when it ended", killed);
 }
 
-void excuse_ended(const Experiment& experiment, const FoundTrace& found, VerbResult& result) {
+void excuse_ended(const Experiment& experiment, const verbs::FoundTrace& found, VerbResult& result) {
   const auto needs_excuse = [&](const PropertyVerdict& verdict) { return is_unsafe(experiment, verdict); };
   if (found.ends.empty() || std::ranges::none_of(result.verdicts, needs_excuse)) return;
-  const std::span<const NodeEnd> ends = std::span(found.ends).first(std::min(found.ends.size(), kJudgedCrashes));
+  const std::span<const verbs::NodeEnd> ends =
+      std::span(found.ends).first(std::min(found.ends.size(), verbs::kJudgedCrashes));
   const VerbResult crashed = replay_with_crashes(experiment, found.trace, ends);
   if (std::ranges::count(crashed.verdicts, "replay", &PropertyVerdict::property) > 0) return;
-  const auto killed = std::ranges::find(ends, false, &NodeEnd::is_recorded);
+  const auto killed = std::ranges::find(ends, false, &verbs::NodeEnd::is_recorded);
   for (PropertyVerdict& verdict : result.verdicts) {
     const auto other = std::ranges::find(crashed.verdicts, verdict.property, &PropertyVerdict::property);
     if (!needs_excuse(verdict) || other == crashed.verdicts.end() || other->verdict == Verdict::kViolated) continue;
@@ -59,7 +60,7 @@ void excuse_ended(const Experiment& experiment, const FoundTrace& found, VerbRes
 // A node that restarts without durable state was judged up to its last step, but may have lived until that restart.
 void doubt_restarted(const Experiment& experiment, const world::Trace& trace, VerbResult& result) {
   ProcessSet seen;
-  for (auto crash = trace.steps.begin(); crash != trace.steps.end() && seen.size() < kJudgedCrashes; ++crash) {
+  for (auto crash = trace.steps.begin(); crash != trace.steps.end() && seen.size() < verbs::kJudgedCrashes; ++crash) {
     const std::uint32_t process = crash->process;
     if (crash->kind != world::EventKind::kCrash || !seen.insert(ProcessId{process}) || crash->is_stop) continue;
     if (std::ranges::count(experiment.faults.byzantine, ProcessId{process}, &faults::ByzantineFault::process) > 0)
@@ -70,7 +71,7 @@ void doubt_restarted(const Experiment& experiment, const world::Trace& trace, Ve
     alive.steps.insert(alive.steps.end(), crash + 1, restart);
     alive.failure.reset();
     std::erase(alive.faulty, process);
-    for (const PropertyVerdict& found : find_protocol(experiment).replay(experiment, alive).verdicts) {
+    for (const PropertyVerdict& found : verbs::find_protocol(experiment).replay(experiment, alive).verdicts) {
       const auto verdict = std::ranges::find(result.verdicts, found.property, &PropertyVerdict::property);
       if (is_unsafe(experiment, found) && verdict != result.verdicts.end() && verdict->verdict == Verdict::kHolds)
         doubt(process, *verdict);
@@ -80,11 +81,11 @@ void doubt_restarted(const Experiment& experiment, const world::Trace& trace, Ve
 
 }  // namespace
 
-void judge_ended_nodes(const Experiment& experiment, const FoundTrace& found, VerbResult& result) {
+void judge_ended_nodes(const Experiment& experiment, const verbs::FoundTrace& found, VerbResult& result) {
   if (!found.is_unwatched || !found.trace.violation.empty()) return;
   excuse_ended(experiment, found, result);
   const bool has_plan = !experiment.faults.crashes.empty() || experiment.churn;
-  if (!has_plan && !find_protocol(experiment).has_durable) doubt_restarted(experiment, found.trace, result);
+  if (!has_plan && !verbs::find_protocol(experiment).has_durable) doubt_restarted(experiment, found.trace, result);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -4,10 +4,10 @@
 
 #include "verbs/replay/read_traces.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Judges the safety properties of `result` again, with those crashes. A verdict is unknown if it depends on when a node
 // was killed.
-void judge_ended_nodes(const Experiment& experiment, const FoundTrace& found, VerbResult& result);
+void judge_ended_nodes(const Experiment& experiment, const verbs::FoundTrace& found, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -3,20 +3,21 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/replay/recorded_crash.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 void record_final_kills(const FinalKills& kills, const Experiment& experiment, world::Trace& trace) {
-  for (const auto& [process, tick] : kills) record_crash({ProcessId{process}, Ticks{tick}, {}}, experiment.file, trace);
+  for (const auto& [process, tick] : kills)
+    verbs::record_crash({ProcessId{process}, Ticks{tick}, {}}, experiment.file, trace);
 }
 
 Experiment with_recorded_faults(Experiment experiment, const world::Trace& trace) {
   if (trace.experiment == experiment.document) return experiment;
-  Experiment planned = parse_experiment(trace.experiment, experiment.file);
-  find_protocol(planned).validate(planned);  // a crash may void a promise
+  Experiment planned = experiment::parse_experiment(trace.experiment, experiment.file);
+  verbs::find_protocol(planned).validate(planned);  // a crash may void a promise
   experiment.faults = std::move(planned.faults);
   experiment.properties = std::move(planned.properties);
   experiment.document = trace.experiment;
   return experiment;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -8,7 +8,7 @@
 #include "experiment/experiment.hpp"
 #include "net/world/trace.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // By process, the tick at which it was killed for good.
 using FinalKills = std::map<std::uint32_t, std::uint64_t>;
@@ -19,4 +19,4 @@ void record_final_kills(const FinalKills& kills, const Experiment& experiment, w
 // The experiment with the faults that the trace of its run records.
 Experiment with_recorded_faults(Experiment experiment, const world::Trace& trace);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

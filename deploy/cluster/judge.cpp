@@ -16,7 +16,7 @@
 #include "verbs/core/strategy_acts.hpp"
 #include "verbs/replay/replay_summary.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 class RunJudge {
@@ -48,11 +48,11 @@ class RunJudge {
   // More time would not decide it.
   bool is_invariant(const PropertyVerdict& verdict) const {
     const std::optional<std::size_t> index = world::find_property(entry_.properties, verdict.property);
-    return index && honest_config<Erased>(experiment_).table().facts.invariants().contains(*index);
+    return index && modules::honest_config<Erased>(experiment_).table().facts.invariants().contains(*index);
   }
 
   // A sweep keeps only counterexamples.
-  bool keeps_trace() const { return !run_.has_length || exit_status(result_) == kExitViolated; }
+  bool keeps_trace() const { return !run_.has_length || experiment::exit_status(result_) == experiment::kExitViolated; }
 
   void replay_trace(tcp::MergedTrace& merged) {
     world::Trace& trace = merged.trace;
@@ -72,7 +72,8 @@ class RunJudge {
     const bool untraced = experiment_.deploy.trace_mib == 0;
     for (PropertyVerdict& verdict : result_.verdicts) {
       if (untraced) verdict.verdict = Verdict::kUnknown;
-      if (verdict.verdict == Verdict::kUnknown && (untraced || (!is_untested(verdict) && !is_invariant(verdict))))
+      if (verdict.verdict == Verdict::kUnknown &&
+          (untraced || (!experiment::is_untested(verdict) && !is_invariant(verdict))))
         verdict.note = untraced ? "there is no trace" : why_ended();
     }
   }
@@ -81,8 +82,9 @@ class RunJudge {
   void judge_replicas(bool is_traced) {
     if (!entry_.has_sessions && tally_.applied.empty()) return;
     using Running = faults::Mixed<Erased>;
-    const PropertyVerdict found = compare_replicas(tally_.applied, Running::correct(mixed_config<Erased>(as_run_)));
-    if (!is_wanted(experiment_, found.property)) return;
+    const PropertyVerdict found =
+        compare_replicas(tally_.applied, Running::correct(modules::mixed_config<Erased>(as_run_)));
+    if (!modules::is_wanted(experiment_, found.property)) return;
     const auto known = std::ranges::find(result_.verdicts, found.property, &PropertyVerdict::property);
     if (known == result_.verdicts.end()) {
       if (!is_traced || found.verdict == Verdict::kViolated) result_.verdicts.push_back(found);
@@ -128,10 +130,10 @@ class RunJudge {
 
   void report_faults(const world::Trace& trace) {
     const std::uint32_t launched = run_.has_generators ? experiment_.n : run_.files.processes;
-    const bool has_acted = report_acts(experiment_, tally_.acts, result_, launched);
-    report_faults_missed_by_cluster(experiment_, trace, run_.seconds, result_, run_.kills, has_acted);
-    report_armed_kills(experiment_, run_.armed_kills, result_);
-    add_missed_faults(run_.dropped_faults, result_);
+    const bool has_acted = verbs::report_acts(experiment_, tally_.acts, result_, launched);
+    verbs::report_faults_missed_by_cluster(experiment_, trace, run_.seconds, result_, run_.kills, has_acted);
+    verbs::report_armed_kills(experiment_, run_.armed_kills, result_);
+    experiment::add_missed_faults(run_.dropped_faults, result_);
   }
 
   void report_limits() {
@@ -141,11 +143,11 @@ class RunJudge {
     world::Scope scope;
     scope.limit("engine", true, "real runs, in which no adversary chooses the schedule");
     scope.limit("fulfilled", true, "ended as soon as the properties were fulfilled (--time-limit runs longer)");
-    add_scope(scope, result_);
+    experiment::add_scope(scope, result_);
   }
 
   void keep_trace(world::Trace trace, const std::string& name) {
-    keep_real_run(name, std::move(trace), entry_.properties, result_);
+    verbs::keep_real_run(name, std::move(trace), entry_.properties, result_);
     world::Trace& kept = result_.traces.back().trace;
     if (tally_.failures.empty() || !kept.violation.empty() || is_trace_cut_ || experiment_.deploy.trace_mib == 0)
       return;
@@ -183,4 +185,4 @@ void note_unmeasured_faults(const Experiment& experiment, const FinishedRun& run
         fmt::format("note: a fault happened after the measurement ended at {:.3f} s", from + seconds));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

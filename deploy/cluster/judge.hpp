@@ -12,7 +12,7 @@
 #include "deploy/cluster/life_cycle.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Verdicts, scope and missed faults; and the figures, unless the run has a load. Without `merged`, no trace is checked.
 // Throws EnvironmentError after a failure that left no trace.
@@ -23,4 +23,4 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
 void note_unmeasured_faults(const Experiment& experiment, const FinishedRun& run, double from, double seconds,
                             VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

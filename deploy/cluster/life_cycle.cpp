@@ -9,7 +9,7 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/simulate/whole_time.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 // Until the nodes have applied the last of their own faults within `limit`, to their links and disks.
@@ -34,7 +34,7 @@ RunGoal goal_of(const Experiment& experiment, double given_seconds) {
   if (given_seconds > 0) return {.seconds = given_seconds, .keeps_time = true};
   const bool has_time = experiment.document.contains(nlohmann::json::json_pointer("/deploy/seconds"));
   return {.seconds = static_cast<double>(experiment.deploy.seconds),
-          .keeps_time = lasts_whole_time(experiment, find_protocol(experiment).properties, has_time)};
+          .keeps_time = verbs::lasts_whole_time(experiment, verbs::find_protocol(experiment).properties, has_time)};
 }
 
 void LifeCycle::start() {
@@ -75,26 +75,26 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
   const double planned =
       goal.whole_time ? goal.seconds : seconds_of_own_faults(experiment_, goal.seconds) + kLeastPause;  // for healing
   bool was_decided = false;
-  ExitStatus status = kExitUndecided;
+  experiment::ExitStatus status = experiment::kExitUndecided;
   for (double next_look = std::max(planned, kLeastPause); cluster_.seconds() < limit && pump() && !must_end();) {
     const double now = cluster_.seconds();
     if (!is_traced || now < next_look || cluster_.has_plans() || cluster_.is_recovering()) continue;
     // A dead client is owed no answer, but its last request may still be on its way and reopen a property.
     status = status_so_far();
-    const bool decided = status != kExitUndecided;
-    const bool is_due = !goal.keeps_time || now >= goal.seconds || status == kExitViolated;
+    const bool decided = status != experiment::kExitUndecided;
+    const bool is_due = !goal.keeps_time || now >= goal.seconds || status == experiment::kExitViolated;
     if (decided && is_due && (was_decided || (cluster_.kills() == 0 && cluster_.final_kills().empty()))) {
-      is_fulfilled_ = status == kExitHolds && now < goal.seconds;
+      is_fulfilled_ = status == experiment::kExitHolds && now < goal.seconds;
       break;
     }
     // The end may come in the middle of an operation, so a run that was going well may finish it.
-    if (goal.keeps_time && status == kExitHolds) limit = goal.seconds + kLastAnswers;
+    if (goal.keeps_time && status == experiment::kExitHolds) limit = goal.seconds + kLastAnswers;
     was_decided = decided;
     const double took = cluster_.seconds() - now;
     next_look = now + took + std::max(kLeastPause, kPausePerLook * took);
     if (goal.keeps_time && now < goal.seconds) next_look = std::min(next_look, goal.seconds);
   }
-  if (goal.keeps_time && status != kExitViolated && cluster_.seconds() < goal.seconds)
+  if (goal.keeps_time && status != experiment::kExitViolated && cluster_.seconds() < goal.seconds)
     unfinished_ = fmt::format("it ran for {:.1f} of {} seconds", cluster_.seconds(), goal.seconds);
   if (cluster_.has_plans()) unfinished_ = "a planned crash, kill or restart was still to come";
   // The steps that wait for the disk are not judged.
@@ -106,19 +106,19 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
 }
 
 // The replay has a thread of its own, because churn goes on and agents must keep hearing from their controller.
-ExitStatus LifeCycle::status_so_far() {
+experiment::ExitStatus LifeCycle::status_so_far() {
   cluster_.fetch_traces();
-  std::future<ExitStatus> decided =
+  std::future<experiment::ExitStatus> decided =
       std::async(std::launch::async, [this, files = cluster_.files(), kills = cluster_.final_kills()] {
         const auto begin = std::chrono::steady_clock::now();
         constexpr std::uint64_t kFixedCost = 1 << 16;  // in bytes, lest a tiny trace make each byte look dear
         const auto bytes = static_cast<double>(files.trace_bytes() + kFixedCost);
         const world::Trace trace = merge_run(files.traces(experiment_), experiment_, 1, kills).trace;
-        VerbResult result = find_protocol(experiment_).replay(with_recorded_faults(experiment_, trace), trace);
+        VerbResult result = verbs::find_protocol(experiment_).replay(with_recorded_faults(experiment_, trace), trace);
         // That check compares the clients' times, and these traces may still be on their hosts' clocks.
         std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });
         seconds_per_byte_ = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count() / bytes;
-        return exit_status(result);
+        return experiment::exit_status(result);
       });
   while (decided.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) pump();
   return decided.get();
@@ -126,7 +126,7 @@ ExitStatus LifeCycle::status_so_far() {
 
 // Whether --timeout leaves no more time than stopping, judging and writing will take.
 bool LifeCycle::must_end() const {
-  const std::optional<double> left = seconds_left();
+  const std::optional<double> left = experiment::seconds_left();
   if (!left) return false;
   constexpr double kMargin = 3;  // there are two replays, and the machine may be busier then
   // Nodes stop within a second. A short run keeps nine tenths of its time, and takes that risk.
@@ -137,13 +137,13 @@ bool LifeCycle::must_end() const {
 
 void LifeCycle::settle(double seconds) {
   const double end = cluster_.seconds() + seconds;
-  while (cluster_.seconds() < end && seconds_left().value_or(1) > 0 && cluster_.failure().empty()) pump();
+  while (cluster_.seconds() < end && experiment::seconds_left().value_or(1) > 0 && cluster_.failure().empty()) pump();
 }
 
 FinishedRun LifeCycle::outcome() const {
   return {.files = cluster_.files(),
           .has_length = has_length_,
-          .interrupted = stop_ && seconds_left().value_or(1) > 0,
+          .interrupted = stop_ && experiment::seconds_left().value_or(1) > 0,
           .seconds = cluster_.seconds(),
           .kills = cluster_.kills(),
           .failure = cluster_.failure(),
@@ -152,7 +152,7 @@ FinishedRun LifeCycle::outcome() const {
 }
 
 FinishedRun carry_out_run(RunningCluster& cluster, const Experiment& experiment, const std::atomic<bool>& stop,
-                          const ClusterWatch& watch, const std::function<void(LifeCycle&)>& drive) {
+                          const verbs::ClusterWatch& watch, const std::function<void(LifeCycle&)>& drive) {
   LifeCycle life(cluster, experiment, stop, [&] {
     if (watch) watch(cluster.statuses(), cluster.seconds(), cluster.kills());
   });
@@ -163,4 +163,4 @@ FinishedRun carry_out_run(RunningCluster& cluster, const Experiment& experiment,
   return run;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

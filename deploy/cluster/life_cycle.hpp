@@ -10,7 +10,7 @@
 #include "experiment/run_length.hpp"
 #include "verbs/command/listener.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct FinishedRun;
 
@@ -51,10 +51,10 @@ class RunningCluster {
 };
 
 struct RunGoal {
-  double seconds = 0;                    // the limit
-  bool whole_time = false;               // it runs until then, whatever is fulfilled before
-  std::optional<RunLength> length = {};  // ends the run, instead of its properties
-  bool keeps_time = false;               // only a violation ends it before `seconds`
+  double seconds = 0;                                // the limit
+  bool whole_time = false;                           // it runs until then, whatever is fulfilled before
+  std::optional<experiment::RunLength> length = {};  // ends the run, instead of its properties
+  bool keeps_time = false;                           // only a violation ends it before `seconds`
 };
 
 // The goal of `up`. `given_seconds` are those of the command, or 0.
@@ -105,7 +105,7 @@ class LifeCycle {
 
  private:
   void await_verdicts(const RunGoal& goal);
-  ExitStatus status_so_far();
+  experiment::ExitStatus status_so_far();
   bool must_end() const;
 
   RunningCluster& cluster_;
@@ -121,6 +121,6 @@ class LifeCycle {
 // Every real run, of `up`, `load` or `gateway`, here or on hosts. `drive` is called at tick 0 and returns when the run
 // is over: it awaits the protocol's own work, or a load. `watch` may be empty.
 FinishedRun carry_out_run(RunningCluster& cluster, const Experiment& experiment, const std::atomic<bool>& stop,
-                          const ClusterWatch& watch, const std::function<void(LifeCycle&)>& drive);
+                          const verbs::ClusterWatch& watch, const std::function<void(LifeCycle&)>& drive);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -20,9 +20,9 @@
 #include "verbs/core/kill_outputs.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
-PathLock lock_folder(const std::filesystem::path& folder) {
+support::PathLock lock_folder(const std::filesystem::path& folder) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (!std::filesystem::is_directory(folder, error))
@@ -30,8 +30,8 @@ PathLock lock_folder(const std::filesystem::path& folder) {
   return {folder, "another cluster runs in " + folder.string() + ": choose another folder with --out"};
 }
 
-LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder,
-                           std::uint64_t seed, const LocalClusterOptions& options)
+deploy::LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder,
+                     std::uint64_t seed, const LocalClusterOptions& options)
     : experiment_(experiment),
       folder_(std::move(folder)),
       lock_(lock_folder(std::filesystem::absolute(folder_).parent_path())),
@@ -43,7 +43,7 @@ LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes
     experiment.place().require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
   support::keep_outputs_private();  // all that follows comes from the nodes' traces
   raise_open_file_limit();
-  if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
+  if (options_.netns) namespaces_ = std::make_unique<cluster::Namespaces>(processes);
   const tcp::Cluster cluster = [&] {
     if (options_.share) return tcp::read_cluster((folder_ / "cluster.json").string());
     if (options_.reopens) return reopen_cluster_folder(experiment_, addresses(), folder_);
@@ -119,8 +119,8 @@ void LocalCluster::begin_at(Clock::time_point tick_zero) {
   plan_crashes();
   std::erase_if(due_, [&](const Due& due) { return !is_here(due.process); });
   carry_out_due(begin_);  // a fault at tick 0 precedes the first step
-  write_atomically(folder_ / kTickZeroFile, std::to_string(begin_.time_since_epoch() / std::chrono::microseconds(1)),
-                   false);
+  experiment::write_atomically(folder_ / kTickZeroFile,
+                               std::to_string(begin_.time_since_epoch() / std::chrono::microseconds(1)), false);
 }
 
 // A node counts from its own start, so the usage of a process is the sum over its lives.
@@ -205,7 +205,7 @@ void LocalCluster::read_outputs(std::uint32_t id) {
 }
 
 void LocalCluster::give_cue(const std::string& cue) {
-  write_atomically(folder_ / kCueFile, cue, false);
+  experiment::write_atomically(folder_ / kCueFile, cue, false);
   const Cue given = read_cue(cue);
   const std::uint32_t id = given.step.process;
   if (given.step.kind != world::EventKind::kCrash || id >= processes_.size() || !is_here(id)) return;
@@ -253,8 +253,8 @@ void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
   const auto is_its_kill = [&](const Due& due) { return due.process == id && due.is_triggered_kill(); };
   if (processes_[id].expected_down || std::ranges::any_of(due_, is_its_kill)) return;  // a second would hit nothing
   for (std::size_t index = 0; index < kill_armed_.size(); ++index) {
-    const Kill& kill = experiment_.deploy.kills[index];
-    if (!kill_armed_[index] || !waits_for(kill, text)) continue;
+    const experiment::Kill& kill = experiment_.deploy.kills[index];
+    if (!kill_armed_[index] || !verbs::waits_for(kill, text)) continue;
     kill_armed_[index] = false;
     const KillTrigger trigger{index, id, Clock::now()};
     return options_.share ? triggers_.push_back(trigger) : plan_kill(trigger);
@@ -262,7 +262,7 @@ void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
 }
 
 void LocalCluster::plan_kill(const KillTrigger& trigger) {
-  const Kill& kill = experiment_.deploy.kills.at(trigger.kill);
+  const experiment::Kill& kill = experiment_.deploy.kills.at(trigger.kill);
   due_.push_back(
       {trigger.at + std::chrono::milliseconds(kill.after_ms), trigger.process, Act::kKill, kill.restart_after_ms});
   due_.back().is_final = !kill.restart_after_ms;
@@ -307,7 +307,7 @@ void LocalCluster::carry_out(const Due& due) {
   process.child->send_signal(SIGKILL);
   process.crashed_at = process.crashed_at.value_or(now);
   // Without durable state it is faulty either way, and the run may end before its restart.
-  if (due.is_final || (due.restart_after_ms && !find_protocol(experiment_).has_durable))
+  if (due.is_final || (due.restart_after_ms && !verbs::find_protocol(experiment_).has_durable))
     final_kills_[due.process] = static_cast<std::uint64_t>(seconds() * 1000) / experiment_.deploy.tick_ms;
   if (due.restart_after_ms)
     due_.push_back({Clock::now() + std::chrono::milliseconds(*due.restart_after_ms), due.process, Act::kRestart, {}});
@@ -396,4 +396,4 @@ tcp::MergedTrace LocalCluster::merged() const {
   return merge_run(files().traces(experiment_), experiment_, seed_, final_kills_);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

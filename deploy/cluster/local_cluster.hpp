@@ -24,7 +24,7 @@
 #include "net/tcp/transport_types.hpp"
 #include "support/path_lock.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct InjectedFault {
   std::string kind;  // crash, disk crash, restart, join, pause or resume
@@ -47,7 +47,7 @@ struct LocalClusterOptions {
   bool trace = true;
   bool status = false;              // nodes say how they stand, see statuses()
   bool whole_time = false;          // `up`: runs until the time is up, whatever is fulfilled before
-  std::optional<RunLength> length;  // `up`: ends the run, instead of its properties
+  std::optional<experiment::RunLength> length;  // `up`: ends the run, instead of its properties
   std::string log_level;            // empty: the default of `node`
   // This host's processes, of a cluster on several. The folder has the cluster file and their keys already.
   std::optional<ProcessSet> share;
@@ -58,7 +58,7 @@ struct LocalClusterOptions {
 };
 
 // Of a cluster's folder, made when missing.
-PathLock lock_folder(const std::filesystem::path& folder);
+support::PathLock lock_folder(const std::filesystem::path& folder);
 
 class LocalCluster : public RunningCluster {
  public:
@@ -129,7 +129,7 @@ class LocalCluster : public RunningCluster {
     bool is_paused = false;
     bool is_churned = false;
     std::optional<Clock::time_point> delayed_since;  // a kill waits for its first step
-    std::optional<Child> child;
+    std::optional<cluster::Child> child;
     bool expected_down = false;
     bool is_hosted = false;  // runs in the process of an earlier node
     nlohmann::json status;
@@ -181,10 +181,10 @@ class LocalCluster : public RunningCluster {
 
   const Experiment& experiment_;
   std::filesystem::path folder_;
-  PathLock lock_;
+  support::PathLock lock_;
   std::uint64_t seed_;
   LocalClusterOptions options_;
-  std::unique_ptr<Namespaces> namespaces_;
+  std::unique_ptr<cluster::Namespaces> namespaces_;
   Clock::time_point begin_ = Clock::time_point::max();
   Clock::time_point last_return_;
   std::vector<Process> processes_;
@@ -199,4 +199,4 @@ class LocalCluster : public RunningCluster {
   std::string failure_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -6,7 +6,7 @@
 
 #include "deploy/cluster/timed_faults.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 nlohmann::json operations_by_slice(const std::vector<OperationTime>& operations, double until) {
@@ -90,4 +90,4 @@ void report_stall(const nlohmann::json& described, const Experiment& experiment,
                   seconds, from));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

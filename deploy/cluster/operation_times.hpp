@@ -7,7 +7,7 @@
 
 #include "deploy/cluster/life_cycle.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // In seconds from tick 0.
 struct OperationTime {
@@ -24,4 +24,4 @@ nlohmann::json describe_operations(std::vector<OperationTime> operations, double
 void report_stall(const nlohmann::json& described, const Experiment& experiment, const FinishedRun& run,
                   VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

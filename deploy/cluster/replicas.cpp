@@ -6,7 +6,7 @@
 #include "experiment/evidence.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 PropertyVerdict compare_replicas(const std::vector<AppliedEntries>& applied, const ProcessSet& correct) {
   const PropertyInfo& property = problems::ReplicatedLog::kProperties[problems::ReplicatedLog::kStateMachineSafety];
@@ -25,8 +25,8 @@ PropertyVerdict compare_replicas(const std::vector<AppliedEntries>& applied, con
     }
   }
   if (verdict.verdict == Verdict::kHolds) verdict.note = fmt::format("at {} indexes", first_applied.size());
-  require_evidence(property, !first_applied.empty(), verdict);
+  experiment::require_evidence(property, !first_applied.empty(), verdict);
   return verdict;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

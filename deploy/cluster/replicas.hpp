@@ -6,10 +6,10 @@
 #include "deploy/node/node_tally.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // The verdict on state_machine_safety: no two `correct` servers, or lives of one, applied different entries at an
 // index.
 PropertyVerdict compare_replicas(const std::vector<AppliedEntries>& applied, const ProcessSet& correct);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -8,11 +8,11 @@
 #include "deploy/node/process_groups.hpp"
 #include "support/resources.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry, const VerbOptions& options,
                        const std::filesystem::path& folder, double seconds, const LocalClusterOptions& cluster_options,
-                       const ClusterWatch& watch) {
+                       const verbs::ClusterWatch& watch) {
   LocalClusterOptions watched = cluster_options;
   watched.status = watch || watched.length;
   LocalCluster cluster(experiment, entry.processes(experiment), folder, options.seed, watched);
@@ -30,7 +30,7 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
 }
 
 bool is_store(const Experiment& experiment) {
-  return !experiment.is_plain && !experiment.is_study && find_protocol(experiment).has_sessions;
+  return !experiment.is_plain && !experiment.is_study && verbs::find_protocol(experiment).has_sessions;
 }
 
 bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry) {
@@ -54,4 +54,4 @@ std::string why_too_large(const Experiment& experiment, const ProtocolEntry& ent
       most, processes);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

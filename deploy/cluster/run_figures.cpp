@@ -9,7 +9,7 @@
 #include "net/sim/operation_clock.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 std::optional<sim::Regions> regions_of(const HostDistances& distances, double tick_ms, bool in_whole_ticks) {
@@ -102,7 +102,7 @@ void add_run_figures(const Experiment& experiment, const FinishedRun& run, const
                      VerbResult& result) {
   for (const auto& [name, value] : tally.counters)
     if (name != "steps") result.metrics[name] += value;  // the replay has counted them
-  const ErasedConfig config = honest_config<Erased>(experiment);
+  const ErasedConfig config = modules::honest_config<Erased>(experiment);
   const auto [clock, times, last_completion] = time_operations(experiment, config, run, tally);
   const problems::OperationRule rule = problems::operation_rule<Erased>(config);
   const bool counts_outputs = run.has_length && rule == problems::OperationRule::kNone;
@@ -159,10 +159,10 @@ void add_simulated_figures(const Experiment& planned, const FinishedRun& run, co
   options.stop = &stop;
   options.runs = 1;
   options.sample_trace = false;
-  const VerbResult simulated = find_protocol(experiment).simulate(experiment, options);
+  const VerbResult simulated = verbs::find_protocol(experiment).simulate(experiment, options);
   if (!simulated.metrics.contains("latency_p50")) return;
   result.metrics["simulated_latency_ms_p50"] = simulated.metrics.at("latency_p50") * tick_ms;
   result.metrics["simulated_sent"] = simulated.metrics.at("sent");
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

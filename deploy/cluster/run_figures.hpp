@@ -5,7 +5,7 @@
 #include "deploy/node/node_tally.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Counters, operations and latencies, and the member `operations` (operation_times.hpp). `experiment`
 // has the faults that the run's trace records.
@@ -30,4 +30,4 @@ std::optional<Experiment> as_it_ran(Experiment experiment, const FinishedRun& ru
 void add_simulated_figures(const Experiment& planned, const FinishedRun& run, const HostDistances& distances,
                            const std::atomic<bool>& stop, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

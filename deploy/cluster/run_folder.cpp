@@ -10,7 +10,7 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/replay/read_traces.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 std::string read_complete_lines(const std::filesystem::path& path) {
@@ -50,7 +50,7 @@ void RunFolder::record_faults(const world::Trace& merged) const {
     if (!header.is_object()) continue;
     header.update({{"experiment", merged.experiment}, {"faulty", merged.faulty}});
     const bool has_ended = tcp::has_ended(trace_path(id));
-    write_atomically(trace_path(id), text.replace(0, end, faults::write_json(header)), false);
+    experiment::write_atomically(trace_path(id), text.replace(0, end, support::write_json(header)), false);
     if (has_ended) tcp::mark_as_ended(trace_path(id));
   }
 }
@@ -73,14 +73,15 @@ tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experi
   merged.trace.seed = seed;
   merged.trace.experiment = experiment.document;
   merged.trace.dates_crashes = true;
-  count_forgetful(find_protocol(experiment), merged.trace, experiment.file);  // a final kill comes after those
+  verbs::count_forgetful(verbs::find_protocol(experiment), merged.trace,
+                         experiment.file);  // a final kill comes after those
   record_final_kills(kills, experiment, merged.trace);
   std::vector<std::uint32_t>& faulty = merged.trace.faulty;
-  const bool sees_restarted = loaded_module(experiment.protocol).table->facts.sees_restarted;
+  const bool sees_restarted = modules::loaded_module(experiment.protocol).table->facts.sees_restarted;
   experiment.faults.churned.for_each([&](ProcessId id) {  // a node knows nothing of churn
     if (!sees_restarted && std::ranges::count(faulty, id.value) == 0) faulty.push_back(id.value);
   });
   return merged;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

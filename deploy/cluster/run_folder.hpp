@@ -9,7 +9,7 @@
 #include "experiment/experiment.hpp"
 #include "net/tcp/trace_file.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct RunFolder {
   std::filesystem::path path;
@@ -27,4 +27,4 @@ struct RunFolder {
 tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed,
                            const FinalKills& kills = {});
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

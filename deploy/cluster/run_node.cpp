@@ -20,7 +20,7 @@
 #include "net/tcp/identity.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 Experiment experiment_of(const tcp::Cluster& cluster) {
   nlohmann::json document{{"protocol", cluster.protocol}, {"n", cluster.node_count}, {"t", 0}};
@@ -34,12 +34,12 @@ Experiment experiment_of(const tcp::Cluster& cluster) {
   if (!cluster.faults.is_null()) document["faults"] = cluster.faults;
   if (!cluster.network.is_null()) document["network"] = cluster.network;
   document["deploy"] = {{"tick_ms", cluster.tick.count()}};
-  return parse_experiment(std::move(document), cluster.file);
+  return experiment::parse_experiment(std::move(document), cluster.file);
 }
 
 Experiment guarded_experiment_of(tcp::Cluster cluster) {
   const Experiment given = experiment_of(cluster);
-  guard_folders(loaded_module(find_protocol(given).name), given.n, given.t, cluster.parameters);
+  guard_folders(modules::loaded_module(verbs::find_protocol(given).name), given.n, given.t, cluster.parameters);
   return experiment_of(cluster);
 }
 
@@ -69,7 +69,8 @@ namespace {
 // A guarded client takes steps that such a trace could not replay. Servers are guarded whatever their trace says.
 bool is_client_of_unguarded_trace(const tcp::Cluster& cluster, const NodeOptions& options) {
   if (options.id < cluster.node_count || !options.trace) return false;
-  const nlohmann::json header = header_of_trace(options.folder / fmt::format("node-{}.trace.jsonl", options.id));
+  const nlohmann::json header =
+      experiment::header_of_trace(options.folder / fmt::format("node-{}.trace.jsonl", options.id));
   const nlohmann::json::json_pointer guard("/experiment/parameters/guard_folders");
   return header.is_object() && (!header.contains(guard) || header.at(guard) != true);
 }
@@ -101,7 +102,7 @@ void await_own_name(const std::string& host, const NodeOptions& options) {
 
 int run_node(const Command& command, const std::atomic<bool>& stop) {
   const NodeCommand& given = command.own<NodeCommand>();
-  if (given.parent > 0) end_with_parent(given.parent);
+  if (given.parent > 0) experiment::end_with_parent(given.parent);
   const ClusterCommand& asked = command.own<ClusterCommand>();
   const tcp::Cluster cluster = tcp::read_cluster(asked.cluster.string());
   if (given.id >= cluster.size())
@@ -123,7 +124,7 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
   options.log = given.log;
   options.stop = &stop;
   options.trace_mib = given.trace_mib;
-  for (const std::string& fault : given.disk_faults) options.disk_faults.push_back(parse_disk_fault(fault));
+  for (const std::string& fault : given.disk_faults) options.disk_faults.push_back(cluster::parse_disk_fault(fault));
   if (!asked.metrics.empty()) options.metrics = tcp::parse_address(asked.metrics, "--metrics", "");
   return with_places_of_cluster(cluster, [&] {
     // A parent has made the folders itself, so it knows that they are new.
@@ -131,7 +132,7 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
     const Experiment experiment = is_guarded ? guarded_experiment_of(cluster) : experiment_of(cluster);
     shape_links(cluster, experiment, options);
     std::filesystem::create_directories(options.folder);
-    find_protocol(experiment);
+    verbs::find_protocol(experiment);
     for (std::uint32_t id = options.id + 1; id < cluster.group_end(options.id); ++id)
       check_key(cluster, id, files_of_node(options, id).key);
     if (given.parent == 0) tell_of_plans(experiment, options);
@@ -140,4 +141,4 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
   });
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

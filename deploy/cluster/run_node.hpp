@@ -3,9 +3,9 @@
 
 #include "verbs/command/command.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Returns the exit status. Throws InputError and EnvironmentError.
 int run_node(const Command& command, const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

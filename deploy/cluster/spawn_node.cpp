@@ -11,7 +11,7 @@
 #include "net/cluster/disk_fault_text.hpp"
 #include "net/tcp/cluster.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 std::chrono::milliseconds time_of_join(const Experiment& experiment, std::uint32_t id) {
@@ -42,9 +42,10 @@ void LocalCluster::spawn(std::uint32_t id) {
     words.emplace_back("--no-trace");
   }
   words.emplace_back("--quiet");
-  for (const Kill& kill : experiment_.deploy.kills) words.insert(words.end(), {"--print-output", kill.on_output});
+  for (const experiment::Kill& kill : experiment_.deploy.kills)
+    words.insert(words.end(), {"--print-output", kill.on_output});
   if (!options_.log_level.empty()) words.insert(words.end(), {"--log-level", options_.log_level});
-  for (std::string& word : user_module_arguments(experiment_.protocol)) words.push_back(std::move(word));
+  for (std::string& word : modules::user_module_arguments(experiment_.protocol)) words.push_back(std::move(word));
   if (options_.status) words.emplace_back("--status");
   if (options_.metrics) {
     tcp::Address metrics = *options_.metrics;
@@ -74,12 +75,13 @@ std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
   };
   for (const faults::CrashFault& crash : experiment_.faults.crashes)
     if (crash.process.value == id && crash.by != faults::CrashCause::kKill && until(crash.at_tick).count() >= 0)
-      words.push_back(to_text({crash.by == faults::CrashCause::kTornWrite ? Kind::kTornWrite : Kind::kSyncError,
-                               until(crash.at_tick), kUntilItHappens}));
+      words.push_back(
+          cluster::to_text({crash.by == faults::CrashCause::kTornWrite ? Kind::kTornWrite : Kind::kSyncError,
+                            until(crash.at_tick), kUntilItHappens}));
   for (const faults::PauseFault& pause : experiment_.faults.pauses)
     if (pause.process.value == id && pause.by == faults::PauseCause::kFullDisk && until(pause.until_tick).count() > 0)
-      words.push_back(to_text({Kind::kFull, std::max(until(pause.from_tick), {}), until(pause.until_tick)}));
+      words.push_back(cluster::to_text({Kind::kFull, std::max(until(pause.from_tick), {}), until(pause.until_tick)}));
   return words;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace parley::cli {
+namespace parley::deploy {
 
 std::vector<TimedEvent> faults_of_nodes(const Experiment& experiment, double seconds) {
   std::vector<TimedEvent> all;
@@ -42,4 +42,4 @@ void add_timed_faults(const std::vector<TimedEvent>& faults, VerbResult& result)
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

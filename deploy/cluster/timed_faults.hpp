@@ -6,7 +6,7 @@
 #include "deploy/cluster/life_cycle.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 inline bool has_timed_faults(const Experiment& store) {
   return !store.faults.crashes.empty() || !store.faults.pauses.empty() || !store.deploy.kills.empty() || store.churn ||
@@ -30,4 +30,4 @@ std::vector<TimedEvent> all_faults(const Experiment& experiment, const FinishedR
 // Keeps them in the result, as the member `faults`, for the page.
 void add_timed_faults(const std::vector<TimedEvent>& faults, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

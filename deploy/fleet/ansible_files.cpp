@@ -9,7 +9,7 @@
 #include "support/table_text.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 constexpr std::array<std::string_view, 4> kVariableExtensions{"", ".yml", ".yaml", ".json"};
@@ -165,4 +165,4 @@ Variables ansible_defaults(const Warn& warn) {
   return variables;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

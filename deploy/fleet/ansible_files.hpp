@@ -3,7 +3,7 @@
 
 #include "deploy/fleet/inventory.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 Inventory parse_yaml_inventory(std::string_view text, const std::string& file);
 
@@ -15,4 +15,4 @@ Variables parse_ansible_config(std::string_view text, const std::filesystem::pat
 // Those of the file that Ansible would find, and of its environment variables.
 Variables ansible_defaults(const Warn& warn);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

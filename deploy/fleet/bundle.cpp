@@ -18,7 +18,7 @@
 #include "support/error.hpp"
 #include "verbs/core/hosted.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 constexpr const char* kHostedProgram = "protocol";
@@ -51,7 +51,7 @@ std::filesystem::path file_holding(const void* address) {
 }
 
 BundleFile bundle_file(std::string name, std::string bytes) {
-  std::string digest = digest_of({bytes});
+  std::string digest = modules::digest_of({bytes});
   return {std::move(name), std::move(bytes), std::move(digest)};
 }
 
@@ -59,7 +59,7 @@ BundleFile bundle_file(std::string name, std::string bytes) {
 void add_libraries(std::map<std::string, std::filesystem::path>& files) {
   for (const auto& library : loaded_libraries()) {
     const auto is_it = [&](const auto& file) { return equivalent(file.second, library.second); };
-    if (std::ranges::none_of(files, is_it) && library.second.parent_path() != installation().modules)
+    if (std::ranges::none_of(files, is_it) && library.second.parent_path() != modules::installation().modules)
       files.insert(library);
   }
   const std::string cuda = gpu::find_cuda_library();
@@ -71,15 +71,15 @@ void add_libraries(std::map<std::string, std::filesystem::path>& files) {
 
 // A compiled program lies beside the libraries, which it then finds too.
 std::string name_on_hosts(const std::filesystem::path& source) {
-  if (hosted_protocol() == nullptr) return "protocol.so";
+  if (verbs::hosted_protocol() == nullptr) return "protocol.so";
   return source.extension() == ".py" ? "source/" + source.filename().string() : kHostedProgram;
 }
 
 // What the program imports from outside its folder must be installed on the hosts.
 void add_python(const std::filesystem::path& source, std::map<std::string, std::filesystem::path>& files) {
-  for (const std::string& name : hosted_protocol()->files)
+  for (const std::string& name : verbs::hosted_protocol()->files)
     if (!name.starts_with("../")) files["source/" + name] = source.parent_path() / name;
-  for (const auto& file : std::filesystem::directory_iterator(installation().data / "python/parley"))
+  for (const auto& file : std::filesystem::directory_iterator(modules::installation().data / "python/parley"))
     if (file.path().extension() == ".py") files["python/parley/" + file.path().filename().string()] = file;
 }
 
@@ -91,7 +91,7 @@ std::string agent_settings() {
                                 {"compiler", none},
                                 {"build", none},
                                 {"builds_studies", false},
-                                {"protocols", installation().protocols},
+                                {"protocols", modules::installation().protocols},
                                 {"studies", none},
                                 {"libraries", nlohmann::json::object()}};
   return settings.dump();
@@ -127,20 +127,20 @@ std::string gzipped(std::string bytes) {
 
 Bundle make_bundle(const std::vector<SweepPoint>& points, bool is_shipped) {
   std::map<std::string, std::filesystem::path> files{{"parley", "/proc/self/exe"},
-                                                     {kLibraryName, installation().library}};
+                                                     {kLibraryName, modules::installation().library}};
   const auto add_module = [&](const std::filesystem::path& file) {
     files["modules/" + file.filename().string()] = file;
   };
   for (const auto& [name, file] : loaded_libraries())
     if (name.starts_with("plugin_")) add_module(file);
-  const std::vector<std::string> source = user_module_arguments();
+  const std::vector<std::string> source = modules::user_module_arguments();
   if (!source.empty()) files[name_on_hosts(source[1])] = source[1];
-  if (hosted_protocol() != nullptr && source[1].ends_with(".py")) add_python(source[1], files);
+  if (verbs::hosted_protocol() != nullptr && source[1].ends_with(".py")) add_python(source[1], files);
   for (const SweepPoint& point : points) {
-    if (!user_module_arguments(point.experiment.protocol).empty()) continue;
-    const std::filesystem::path file = file_holding(loaded_module(point.experiment.protocol).table);
+    if (!modules::user_module_arguments(point.experiment.protocol).empty()) continue;
+    const std::filesystem::path file = file_holding(modules::loaded_module(point.experiment.protocol).table);
     add_module(file);
-    if (file.stem() != point.experiment.protocol) add_module(built_in_module("catalog"));
+    if (file.stem() != point.experiment.protocol) add_module(modules::built_in_module("catalog"));
   }
   if (is_shipped) add_libraries(files);
   Bundle bundle{bundle_file("parley.json", agent_settings())};
@@ -161,7 +161,7 @@ std::vector<std::string> ssh_command(const Host& host) {
 
 std::vector<std::string> launch_command(const Host& host, const HostsCommand& given, const Bundle& bundle,
                                         const std::filesystem::path& out) {
-  std::vector<std::string> source = user_module_arguments();
+  std::vector<std::string> source = modules::user_module_arguments();
   if (host.name.empty()) {
     source.insert(source.begin(),
                   {std::filesystem::read_symlink("/proc/self/exe"), "agent", "--out", out / ".parley-work"});
@@ -178,7 +178,7 @@ std::vector<std::string> launch_command(const Host& host, const HostsCommand& gi
   if (!source.empty()) words.insert(words.end(), {"--source", name_on_hosts(source[1])});
   if (given.launcher == "ssh") {
     std::vector<std::string> login = ssh_command(host);
-    login.push_back(shell_line(words));
+    login.push_back(cluster::shell_line(words));
     return login;
   }
   if (!host.user.empty() || host.ssh_port != 0 || !host.identity_file.empty())
@@ -193,4 +193,4 @@ std::vector<std::string> launch_command(const Host& host, const HostsCommand& gi
   return words;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

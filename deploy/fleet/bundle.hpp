@@ -9,7 +9,7 @@
 #include "deploy/fleet/options.hpp"
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 inline constexpr const char* kLibraryName = "libparley.so";
 
@@ -38,4 +38,4 @@ std::vector<std::string> launch_command(const Host& host, const HostsCommand& gi
 // ssh with the options and the name of this host.
 std::vector<std::string> ssh_command(const Host& host);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

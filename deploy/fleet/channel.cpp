@@ -8,9 +8,9 @@
 
 #include "support/json_text.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
-Channel::Channel(int input, int output) : input_(input), output_(output) {
+hosts::Channel(int input, int output) : input_(input), output_(output) {
   for (const int descriptor : {input, output}) fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) | O_NONBLOCK);
 }
 
@@ -20,7 +20,7 @@ Channel::~Channel() {
 }
 
 void Channel::send(const nlohmann::json& message) {
-  send_bytes(faults::write_json(message) + '\n');
+  send_bytes(support::write_json(message) + '\n');
 }
 
 void Channel::send_bytes(std::string_view bytes) {
@@ -64,7 +64,7 @@ std::vector<nlohmann::json> Channel::exchange() {
   std::size_t from = 0;
   for (std::size_t end = 0; (end = inbox_.find('\n', searched)) != std::string::npos; searched = from = end + 1) {
     const std::string_view line = std::string_view(inbox_).substr(from, end - from);
-    if (faults::nests_deeper_than(line, 2 * faults::kDeepestDocument)) continue;
+    if (support::nests_deeper_than(line, 2 * support::kDeepestDocument)) continue;
     nlohmann::json message = nlohmann::json::parse(line, nullptr, false);
     if (message.is_object()) messages.push_back(std::move(message));
   }
@@ -72,4 +72,4 @@ std::vector<nlohmann::json> Channel::exchange() {
   return messages;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

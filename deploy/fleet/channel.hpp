@@ -10,7 +10,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 using Clock = std::chrono::steady_clock;
 
@@ -61,4 +61,4 @@ class Channel {
   Clock::time_point last_sign_ = Clock::now();
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -16,7 +16,7 @@
 #include "support/error.hpp"
 #include "support/spawn.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 constexpr std::chrono::milliseconds kPingPause{100};
@@ -82,7 +82,7 @@ bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, con
   if (given_.folder.starts_with('~')) given_.folder.front() = '.';  // a host starts in its home folder
   for (const Host& host : all) {
     const std::filesystem::path errors = out / "hosts" / fmt::format("{}-{}.err", members_.size(), host.label());
-    write_text(errors, "");
+    experiment::write_text(errors, "");
     members_.push_back({host, errors});
   }
   while (!std::ranges::all_of(members_, &Member::is_ready)) {
@@ -134,7 +134,7 @@ bool Fleet::retries_login(Member& member, int status) {
   kill(member.launcher, SIGKILL);
   waitpid(std::exchange(member.launcher, -1), nullptr, 0);
   member.channel.reset();
-  write_text(member.errors, "");
+  experiment::write_text(member.errors, "");
   logins_at_once_ = std::max<std::ptrdiff_t>(1, logins_at_once_ - member.refused_logins);
   next_login_ = Clock::now() + member.refused_logins * 2 * kPingPause;
   return true;
@@ -243,4 +243,4 @@ void Fleet::check_alive(std::size_t host) {
                          complaint.empty() ? "" : ": ", complaint));
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -15,7 +15,7 @@
 #include "deploy/fleet/host_clock.hpp"
 #include "deploy/fleet/requests.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 class Fleet {
  public:
@@ -88,4 +88,4 @@ class Fleet {
   Clock::time_point last_pump_ = Clock::now();
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -9,7 +9,7 @@
 
 #include "verbs/replay/clock_bounds.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // All in microseconds.
 class HostClock {
@@ -28,7 +28,7 @@ class HostClock {
   Offset at(std::int64_t time) const {
     Offset best;
     for (const Sample& sample : samples_) {
-      const double error = sample.offset.error + kMaxDrift * std::abs(static_cast<double>(time - sample.read));
+      const double error = sample.offset.error + verbs::kMaxDrift * std::abs(static_cast<double>(time - sample.read));
       if (error < best.error) best = {sample.offset.ahead, error};
     }
     return best;
@@ -44,4 +44,4 @@ class HostClock {
   std::vector<Sample> samples_;
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -18,14 +18,15 @@
 #include "support/resources.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 nlohmann::json describe_host(const std::vector<std::string>& files) {
   nlohmann::json facts{{"digests", nlohmann::json::array()}};
   // The library that was really loaded, and the files that it finds beside itself.
-  const std::filesystem::path& library = installation().library;
+  const std::filesystem::path& library = modules::installation().library;
   for (const std::string& name : files)
-    facts["digests"].push_back(digest_of({read_bytes(name == kLibraryName ? library : library.parent_path() / name)}));
+    facts["digests"].push_back(
+        modules::digest_of({read_bytes(name == kLibraryName ? library : library.parent_path() / name)}));
   facts["ssh_address"] = ssh_address();
   std::string word;
   std::ifstream("/proc/sys/kernel/random/boot_id") >> word;
@@ -40,7 +41,7 @@ nlohmann::json describe_hardware(std::filesystem::path folder) {
   nlohmann::json facts{{"hostname", std::data(system.nodename)},
                        {"kernel", std::data(system.release)},
                        {"cpu", std::data(system.machine)},
-                       {"memory_gib", static_cast<double>(memory_bytes() >> 20) / 1024}};
+                       {"memory_gib", static_cast<double>(experiment::memory_bytes() >> 20) / 1024}};
   std::ifstream cpus("/proc/cpuinfo");
   for (std::string line; std::getline(cpus, line) && !line.empty();)
     if (line.starts_with("model name")) facts["cpu"] = support::trim(line.substr(line.find(':') + 1));
@@ -85,4 +86,4 @@ void require_disk_space(const std::filesystem::path& folder) {
     throw EnvironmentError("the disk of " + folder.string() + " is full; make room, or choose another --hosts-folder");
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

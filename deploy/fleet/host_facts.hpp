@@ -9,7 +9,7 @@
 
 #include "deploy/cluster/cluster_folder.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // `digests` of these files of the bundle, `ssh_address`, `cores`, and `machine`, which is equal on hosts that share a
 // kernel.
@@ -24,8 +24,8 @@ std::string ssh_address();
 // The time of all cores since the boot, in any unit: `busy` and `clock`.
 nlohmann::json host_cpu_time();
 
-using cli::reserve_ports;
+using deploy::reserve_ports;
 
 void require_disk_space(const std::filesystem::path& folder);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

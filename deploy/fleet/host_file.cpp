@@ -6,7 +6,7 @@
 #include "deploy/fleet/ansible_files.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 struct HostLine {
@@ -122,4 +122,4 @@ std::vector<Host> read_host_file(const std::filesystem::path& file, const Warn& 
   });
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

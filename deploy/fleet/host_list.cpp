@@ -11,7 +11,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 constexpr std::size_t kMostHosts = 4096;
@@ -55,13 +55,13 @@ bool is_user_name(std::string_view name) {
   std::string plain(name);
   std::ranges::replace_if(
       plain, [](char c) { return c == '@' || c == '\\'; }, '.');
-  return is_host_name(plain) && !name.ends_with('\\');
+  return cluster::is_host_name(plain) && !name.ends_with('\\');
 }
 
 Host parse_host(std::string_view text, const std::string& file, const std::string& place) {
-  const auto checked = [&](std::string_view part, bool (*is_valid)(std::string_view) = is_host_name) {
+  const auto checked = [&](std::string_view part, bool (*is_valid)(std::string_view) = cluster::is_host_name) {
     if (is_valid(part)) return std::string(part);
-    throw InputError(file, place, "expected [USER@]HOST[=ADDRESS[:PORT]], found " + faults::write_json(text));
+    throw InputError(file, place, "expected [USER@]HOST[=ADDRESS[:PORT]], found " + support::write_json(text));
   };
   Host host;
   const std::size_t equals = text.find('=');
@@ -73,7 +73,7 @@ Host parse_host(std::string_view text, const std::string& file, const std::strin
   host.name = checked(login);
   if (equals == std::string_view::npos) return host;
   const std::string_view address = text.substr(equals + 1);
-  if (is_host_name(address) || address.find(':') == std::string_view::npos) {
+  if (cluster::is_host_name(address) || address.find(':') == std::string_view::npos) {
     host.address = checked(address);
   } else {
     const tcp::Address whole = tcp::parse_address(address, file, place);
@@ -99,7 +99,7 @@ std::vector<std::string> expand_hosts(std::string_view list, const std::string& 
       if (!values || all.size() + words.size() * values->size() > kMostHosts)
         throw InputError(file, place,
                          fmt::format("expected a range such as [01-04,7] or [a:d], and at most {} hosts, found {}",
-                                     kMostHosts, faults::write_json(list)));
+                                     kMostHosts, support::write_json(list)));
       for (const std::string& word : std::exchange(words, {}))
         for (const std::string& value : *values) words.push_back(word + value);
       at = end;
@@ -108,4 +108,4 @@ std::vector<std::string> expand_hosts(std::string_view list, const std::string& 
   return all;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct Host {
   std::string user = {};           // empty: the launcher's default
@@ -39,4 +39,4 @@ std::vector<Host> parse_host_file(std::string_view text, const std::string& file
 using Warn = std::function<void(const std::string&)>;
 std::vector<Host> read_host_file(const std::filesystem::path& file, const Warn& warn);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -10,7 +10,7 @@
 #include "support/table_text.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // Of Jinja's templates, only {{ NAME }} is filled in.
@@ -65,12 +65,12 @@ void apply_variables(const Variables& variables, Host& host) {
     if (text.starts_with('0')) origin.fail("a port without a leading 0, which is octal in YAML", text);
     port = tcp::parse_address("host:" + text, origin.file, origin.place()).port;
   };
-  set_text(of_ssh("host"), host.name, is_host_name);
+  set_text(of_ssh("host"), host.name, cluster::is_host_name);
   set_text(of_ssh("user"), host.user, is_user_name);
   set_text(of_ssh("private_key_file"), host.identity_file, [](std::string_view) { return true; });
   set_port(of_ssh("port"), host.ssh_port);
-  set_text("parley_address", host.address, is_host_name);
-  set_text("parley_listen", host.listen, is_host_name);
+  set_text("parley_address", host.address, cluster::is_host_name);
+  set_text("parley_listen", host.listen, cluster::is_host_name);
   set_port("parley_port", host.port);
 }
 
@@ -85,7 +85,7 @@ double priority_of(const Inventory::Group& group) {
 }  // namespace
 
 void Origin::fail(std::string_view expected, std::string_view found) const {
-  throw InputError(file, place(), fmt::format("expected {}, found {}", expected, faults::write_json(found)));
+  throw InputError(file, place(), fmt::format("expected {}, found {}", expected, support::write_json(found)));
 }
 
 Inventory::Group& Inventory::group(const std::string& name, const Origin& origin) {
@@ -166,4 +166,4 @@ std::vector<Host> Inventory::hosts(const Variables& defaults, const ReadVariable
   return all;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -8,7 +8,7 @@
 
 #include "deploy/fleet/host_list.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct Origin {
   std::string file;
@@ -67,4 +67,4 @@ class Inventory {
   std::map<std::string, Group> groups_{{"all", {.is_defined = true, .depth = 0}}, {"ungrouped", {.is_defined = true}}};
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

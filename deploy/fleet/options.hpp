@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct HostsCommand {
   std::vector<std::string> hosts;
@@ -20,4 +20,4 @@ struct HostsCommand {
   std::filesystem::path drive;             // agent: generate the load that this file describes
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -11,7 +11,7 @@
 #include "net/tcp/connector.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 using ProbeSocket = boost::asio::ip::tcp::socket;
@@ -99,7 +99,7 @@ std::string listening_address(const std::string& advertised) {
   return advertised;
 }
 
-ProbeListener::ProbeListener(const tcp::Address& address, std::uint64_t token) {
+hosts::ProbeListener(const tcp::Address& address, std::uint64_t token) {
   acceptor_.open(address);
   port_ = acceptor_.endpoint().port();
   acceptor_.start([token](ProbeSocket socket) {
@@ -120,4 +120,4 @@ nlohmann::json probe_hosts(const nlohmann::json& targets) {
   return results;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -11,7 +11,7 @@
 
 #include "net/tcp/listen.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // `advertised` if this host has that address. Behind address translation it has not, and Debian maps a host's own name
 // to loopback: then the address at which ssh arrived, or that of the first interface.
@@ -37,4 +37,4 @@ class ProbeListener {
 // was none. Takes a few seconds at most.
 nlohmann::json probe_hosts(const nlohmann::json& targets);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

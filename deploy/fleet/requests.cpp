@@ -6,7 +6,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli::hosts::request {
+namespace parley::deploy::hosts::request {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Describe, files)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Reserve, address, port, count)
@@ -41,4 +41,4 @@ Any read(const nlohmann::json& message) {
   return std::move(*request);
 }
 
-}  // namespace parley::cli::hosts::request
+}  // namespace parley::deploy::hosts::request

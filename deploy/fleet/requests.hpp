@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli::hosts::request {
+namespace parley::deploy::hosts::request {
 
 // The reply is describe_host().
 struct Describe {
@@ -111,4 +111,4 @@ nlohmann::json write(const Any& request);
 // Throws if the request is unknown or lacks a field.
 Any read(const nlohmann::json& message);
 
-}  // namespace parley::cli::hosts::request
+}  // namespace parley::deploy::hosts::request

@@ -5,7 +5,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 std::map<std::string, std::filesystem::path> loaded_libraries() {
   std::map<std::string, std::filesystem::path> all;
@@ -35,4 +35,4 @@ std::string with_own_loader(std::string program) {
   return program;  // it is linked statically
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // The dynamic loader and all libraries that it has loaded, by the names under which it looks for them.
 std::map<std::string, std::filesystem::path> loaded_libraries();
@@ -14,4 +14,4 @@ std::map<std::string, std::filesystem::path> loaded_libraries();
 // make it /proc/self/exe, by which nodes are started. Throws EnvironmentError.
 std::string with_own_loader(std::string program);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -1,9 +1,9 @@
 #include "deploy/fleet/stored_result.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 nlohmann::json pack_result(const VerbResult& result) {
-  nlohmann::json packed = findings_to_json(result);
+  nlohmann::json packed = experiment::findings_to_json(result);
   packed.update(
       {{"details", result.details}, {"lines", result.lines}, {"seed", result.seed}, {"seconds", result.seconds}});
   return packed;
@@ -25,4 +25,4 @@ VerbResult unpack_result(const nlohmann::json& packed) {
   return result;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -5,7 +5,7 @@
 
 #include "experiment/result.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // Verdicts, metrics, details, lines, seed and seconds.
 nlohmann::json pack_result(const VerbResult& result);
@@ -13,4 +13,4 @@ nlohmann::json pack_result(const VerbResult& result);
 // Throws nlohmann::json::exception.
 VerbResult unpack_result(const nlohmann::json& packed);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

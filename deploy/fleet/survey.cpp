@@ -9,7 +9,7 @@
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/random_seed.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // The address at which ssh arrived serves within one network, also behind a jump host. The one that ssh dialled serves
 // between networks.
@@ -20,13 +20,13 @@ std::vector<std::string> Fleet::addresses_to_try(std::size_t host) const {
   if (given_.launcher == "ssh") {
     std::vector<std::string> query = ssh_command(named);
     query.insert(query.begin() + 1, "-G");
-    std::istringstream settings(run_until_stopped(query, &stop_).output);
+    std::istringstream settings(modules::run_until_stopped(query, &stop_).output);
     for (std::string line; std::getline(settings, line);)
       if (line.starts_with("hostname ")) all.front() = line.substr(line.find(' ') + 1);
     std::ranges::reverse(all);
   }
   all.erase(std::unique(all.begin(), all.end()), all.end());
-  std::erase_if(all, std::not_fn(is_host_name));
+  std::erase_if(all, std::not_fn(cluster::is_host_name));
   return all.empty() ? std::vector{named.name} : all;
 }
 
@@ -81,4 +81,4 @@ void Fleet::survey(std::size_t listeners) {
     }
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

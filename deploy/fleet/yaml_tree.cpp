@@ -8,7 +8,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 class YamlReader {
@@ -107,4 +107,4 @@ YamlNode parse_yaml(std::string_view text, const std::string& file) {
   return text.empty() ? YamlNode() : YamlReader(text, file).read();
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct YamlNode {
   enum class Kind : std::uint8_t { kNull, kScalar, kTagged, kList, kMapping };  // kTagged: a scalar such as !vault
@@ -21,4 +21,4 @@ struct YamlNode {
 // Throws InputError, also for a second document.
 YamlNode parse_yaml(std::string_view text, const std::string& file);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -8,7 +8,7 @@
 #include "support/error.hpp"
 #include "support/privacy.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 history::KvOperation to_operation(store::Exchange exchange) {
@@ -54,8 +54,8 @@ history::KvHistory to_kv_history(StoreHistory exchanges) {
 PropertyVerdict linearizability_verdict(const history::KvVerdict& found, const history::CheckOptions& options) {
   PropertyVerdict verdict{"linearizability", found.verdict};
   if (!found.untested.empty())
-    return unknown_verdict(verdict.property, VerdictReason::kNeverTested,
-                           "never tested: " + std::string(found.untested));
+    return experiment::unknown_verdict(verdict.property, experiment::VerdictReason::kNeverTested,
+                                       "never tested: " + std::string(found.untested));
   if (found.verdict == Verdict::kHolds) return verdict;
   const std::string& key = found.operations.front()->key;
   const std::string about = key.empty() ? "" : " about " + history::printable_value(key);
@@ -79,4 +79,4 @@ StoreHistory with_empty_start(const StoreHistory& history) {
   return whole;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -13,7 +13,7 @@
 #include "experiment/result.hpp"
 #include "net/store/load/load.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 using StoreHistory = std::vector<store::Exchange>;
 
@@ -29,4 +29,4 @@ PropertyVerdict linearizability_verdict(const history::KvVerdict& found, const h
 // The same history of a store that was new: each key is emptied before anything else happens.
 StoreHistory with_empty_start(const StoreHistory& history);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -21,7 +21,7 @@
 #include "support/error.hpp"
 #include "support/privacy.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace hosts {
 namespace {
 
@@ -38,11 +38,11 @@ class Agent {
     try {
       // Between runs the controller may check traces for long.
       while (!stop && !channel_.is_closed() && channel_.silence() < (cluster_ ? 1 : 1000) * kMaxSilence) serve_once();
-      return kExitHolds;
+      return experiment::kExitHolds;
     } catch (const std::exception& error) {
       clear();
       channel_.send({{"error", error.what()}});
-      return kExitUnusable;
+      return experiment::kExitUnusable;
     }
   }
 
@@ -98,7 +98,7 @@ class Agent {
   }
 
   Json carry_out(request::BeginLoad) const {
-    write_text(folder_ / kLoadBegins, "");
+    experiment::write_text(folder_ / kLoadBegins, "");
     return {};
   }
 
@@ -132,13 +132,13 @@ class Agent {
     has_folder_ = true;
     std::filesystem::permissions(folder_, std::filesystem::perms::owner_all);
     require_disk_space(folder_);
-    write_text(folder_ / "cluster.json", order.cluster);
+    experiment::write_text(folder_ / "cluster.json", order.cluster);
     for (const auto& [process, key] : order.keys) {
       const auto file = folder_ / "keys" / fmt::format("{}.key", process);
-      write_text(file, key);
+      experiment::write_text(file, key);
       std::filesystem::permissions(file, std::filesystem::perms::owner_read);
     }
-    experiment_ = parse_experiment(order.experiment, "the controller's experiment");
+    experiment_ = experiment::parse_experiment(order.experiment, "the controller's experiment");
     own_ = order.own;
     load_ = order.load;
     LocalClusterOptions options;
@@ -165,8 +165,8 @@ class Agent {
       const std::uint32_t index = load.at("generator");
       const std::filesystem::path file = folder_ / generator_file(index, "drive.json");
       load["tick_zero"] = to_micros(tick_zero);
-      write_text(file, load.dump());
-      std::vector<std::string> words = user_module_arguments(experiment_.protocol);
+      experiment::write_text(file, load.dump());
+      std::vector<std::string> words = modules::user_module_arguments(experiment_.protocol);
       words.insert(words.begin(),
                    {"agent", "--out", folder_, "--drive", file, "--with-parent", std::to_string(getpid())});
       drivers_.try_emplace(index, words, std::vector<std::string>{}, folder_ / generator_file(index, kLoadErrors));
@@ -233,7 +233,7 @@ class Agent {
   std::vector<std::uint32_t> own_;
   Json load_;  // what each driver is to do; null: there is none on this host
   std::optional<LocalCluster> cluster_;
-  std::map<std::uint32_t, Child> drivers_;  // by generator
+  std::map<std::uint32_t, cluster::Child> drivers_;  // by generator
   std::optional<ProbeListener> listener_;
 };
 
@@ -241,11 +241,11 @@ class Agent {
 }  // namespace hosts
 
 int run_agent(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop) {
-  if (command.own<NodeCommand>().parent > 0) end_with_parent(command.own<NodeCommand>().parent);
+  if (command.own<NodeCommand>().parent > 0) experiment::end_with_parent(command.own<NodeCommand>().parent);
   if (!given.drive.empty()) return hosts::drive_load(given.drive, stop);
   if (isatty(STDIN_FILENO) != 0)
     throw InputError("command line", "agent", "expected to be started by up or load; see their option --hosts");
   return hosts::Agent(command.out).serve(stop);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

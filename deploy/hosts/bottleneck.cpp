@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // 0 for a node that was down.
@@ -91,4 +91,4 @@ Utilisation UsageLog::between(double from, double to) const {
   return used;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

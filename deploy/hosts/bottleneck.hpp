@@ -6,7 +6,7 @@
 #include "deploy/hosts/remote_cluster.hpp"
 #include "deploy/store/store_batches.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 inline constexpr double kFullShare = 0.85;  // of the time
 
@@ -64,4 +64,4 @@ class UsageLog {
   std::map<double, Sample> samples_;
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

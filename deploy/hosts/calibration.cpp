@@ -9,12 +9,12 @@
 #include "deploy/simulated/loaded_simulation.hpp"
 #include "verbs/simulate/summary.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 SweepPoint at_rate(SweepPoint point, double rate) {
   constexpr double kMaxSeconds = 3;
-  const double seconds = std::min(kMaxSeconds, read_load(point.experiment.place()).seconds);
+  const double seconds = std::min(kMaxSeconds, experiment::read_load(point.experiment.place()).seconds);
   point.experiment.document["load"].update({{"rate", rate}, {"seconds", seconds}});
   return point;
 }
@@ -22,7 +22,7 @@ SweepPoint at_rate(SweepPoint point, double rate) {
 // Near the rates at which latencies will be predicted, and well below the peak.
 double light_rate_among(const std::set<double>& rates, double peak) {
   constexpr double kMaxShare = 0.2;
-  Moments logarithms;
+  verbs::Moments logarithms;
   for (const double rate : rates)
     if (rate > 0 && rate < peak) logarithms.add(std::log(rate));
   return std::min(kMaxShare * peak, logarithms.count() == 0 ? peak : std::exp(logarithms.interval().mean));
@@ -40,7 +40,7 @@ std::uint32_t shared_cores(const Fleet& fleet) {
 bool is_predictable(const SweepPoint& point) {
   const Experiment& experiment = point.experiment;
   return experiment.faults.byzantine.empty() && !has_timed_faults(experiment) &&
-         !read_load(experiment.place()).simulated;
+         !experiment::read_load(experiment.place()).simulated;
 }
 
 Performance performance_of(const VerbResult& result) {
@@ -56,7 +56,7 @@ std::vector<Calibration> plan_calibrations(Fleet& fleet, const std::vector<Sweep
   std::map<std::string, std::set<double>> rates;
   for (const SweepPoint& point : points) {
     if (!is_predictable(point)) continue;
-    rates[series_of(point, true)].insert(read_load(point.experiment.place()).rate);
+    rates[series_of(point, true)].insert(experiment::read_load(point.experiment.place()).rate);
     const SweepPoint*& known = smallest[series_of(point, true)];
     if (known == nullptr || rank(point) < rank(*known)) known = &point;
   }
@@ -87,4 +87,4 @@ void calibrate(std::vector<Calibration>& calibrations, const Measure& measure) {
   }
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -9,7 +9,7 @@
 #include "deploy/hosts/job.hpp"
 #include "deploy/simulated/cluster_model.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // Whether the point is real and has no faults.
 bool is_predictable(const SweepPoint& point);
@@ -33,4 +33,4 @@ std::vector<Calibration> plan_calibrations(Fleet& fleet, const std::vector<Sweep
 using Measure = std::function<VerbResult(const SweepPoint&, const std::string&)>;
 void calibrate(std::vector<Calibration>& calibrations, const Measure& measure);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

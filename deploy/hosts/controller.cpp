@@ -19,7 +19,7 @@
 #include "verbs/sweep/repetitions.hpp"
 #include "verbs/sweep/run_sweep.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace hosts {
 namespace {
 
@@ -29,7 +29,7 @@ std::vector<Host> read_hosts(const HostsCommand& given) {
   if (given.folder.starts_with('~') && given.folder != "~" && !given.folder.starts_with("~/"))
     throw InputError("command line", "--hosts-folder", "expected ~/ for the home folder, or a path without ~ in front");
   if (!given.hosts_file.empty())
-    return read_host_file(given.hosts_file, [](const std::string& text) { complain("warning: " + text); });
+    return read_host_file(given.hosts_file, [](const std::string& text) { support::complain("warning: " + text); });
   std::string list = fmt::to_string(fmt::join(given.hosts, ","));
   if (list.empty() && given.launcher == "srun") list = variable_or("SLURM_JOB_NODELIST");
   if (list.empty() && given.launcher != "ssh")
@@ -71,8 +71,10 @@ std::string setting_of(const Command& command, const std::vector<Host>& all, con
 }
 
 std::string run_line(const VerbResult& run) {
-  const ExitStatus status = exit_status(run);
-  std::string line = status == kExitHolds ? "all hold" : status == kExitViolated ? "violated" : "unknown";
+  const experiment::ExitStatus status = experiment::exit_status(run);
+  std::string line = status == experiment::kExitHolds      ? "all hold"
+                     : status == experiment::kExitViolated ? "violated"
+                                                           : "unknown";
   if (run.metrics.contains("latency_ms_p50"))
     line +=
         fmt::format(", {:.0f} operations/s, median {:.2f} ms, p99 {:.2f} ms", run.metrics.at("operations_per_second"),
@@ -94,7 +96,7 @@ VerbResult summarise_point(std::vector<VerbResult> runs) {
     run.details.erase("run");
   }
   const std::uint64_t seed = runs.front().seed;
-  VerbResult result = summarise_repetitions(std::move(runs), "run");
+  VerbResult result = verbs::summarise_repetitions(std::move(runs), "run");
   std::erase_if(result.metrics,
                 [&](const auto& metric) { return metric.first != "runs" && !result.intervals.contains(metric.first); });
   result.seed = seed;
@@ -173,11 +175,12 @@ class Controller {
   void survey(Fleet& fleet) {
     std::uint32_t servers = 0;
     for (const SweepPoint& point : points_.all)
-      if (!is_load_ || !read_load(point.experiment.place()).simulated) servers = std::max(servers, point.experiment.n);
+      if (!is_load_ || !experiment::read_load(point.experiment.place()).simulated)
+        servers = std::max(servers, point.experiment.n);
     fleet.survey(servers);
     described_hosts_ = describe_fleet(fleet);
     journal_.add_setting(
-        fmt::format(" {} {} {}", given_.launcher, given_.folder, faults::write_json(described_hosts_)));
+        fmt::format(" {} {} {}", given_.launcher, given_.folder, support::write_json(described_hosts_)));
     std::set<double> between_hosts;
     for (std::size_t host = 0; host < fleet.size(); ++host)
       for (const auto& [to, milliseconds] : fleet[host].round_trips) {
@@ -191,7 +194,7 @@ class Controller {
 
   // The first round chooses the rates; later ones repeat them.
   void continue_search(std::size_t at, const VerbResult& run) {
-    const LoadSection load = read_load(points_.all[at].experiment.place());
+    const experiment::LoadSection load = experiment::read_load(points_.all[at].experiment.place());
     if (!load.saturate || !is_load_) return;
     if (const auto rate = search_.next(load.rate, is_beyond_capacity(run)); rate && !was_ended_by_violation(run))
       return insert_rate(command_, points_, at, *rate);
@@ -203,7 +206,7 @@ class Controller {
   nlohmann::json saturation_of(const std::string& series) const {
     std::map<double, std::size_t> by_rate;
     for (std::size_t at = 0; at < runs_.size(); ++at)
-      if (const LoadSection load = read_load(points_.all[at].experiment.place());
+      if (const experiment::LoadSection load = experiment::read_load(points_.all[at].experiment.place());
           load.saturate && series_of(points_.all[at]) == series)
         by_rate[load.rate] = at;
     nlohmann::json found{{"series", series}, {"served", 0.0}, {"overloaded", 0.0}, {"bottleneck", nullptr}};
@@ -218,7 +221,7 @@ class Controller {
         found["bottleneck"] = run->details.at("run").value("bottleneck", nlohmann::json());
         break;
       }
-      const LoadSection load = read_load(points_.all[at].experiment.place());
+      const experiment::LoadSection load = experiment::read_load(points_.all[at].experiment.place());
       if (std::ranges::all_of(runs, [&](const VerbResult& run) { return has_served(run, load); }))
         found["served"] = rate;
     }
@@ -239,7 +242,7 @@ class Controller {
   }
 
   void count_verdicts_only(VerbResult& run, const std::string& label) {
-    merge_verdicts(run, label, other_runs_);
+    experiment::merge_verdicts(run, label, other_runs_);
     if (other_runs_.traces.empty()) other_runs_.traces = std::exchange(run.traces, {});
   }
 
@@ -250,16 +253,17 @@ class Controller {
     job.folder = command_.out / "runs" / name;
     std::optional<VerbResult> run = journal_.find(job);
     const bool is_kept = run.has_value();
-    if (!std::exchange(has_begun_, true) && !is_kept) move_sweep_aside(command_.out, true);
+    if (!std::exchange(has_begun_, true) && !is_kept) verbs::move_sweep_aside(command_.out, true);
     if (!is_kept) {
       retire_cluster_folder(job.folder, command_.out);
       run = job.load && job.load->simulated ? simulate_job(job, stop_)
                                             : run_job(fleet, job, command_, stop_, listener_.watch_cluster());
       run->details["run"]["folder"] = "runs/" + name;
-      store(*run, job.folder, std::nullopt);
+      experiment::store(*run, job.folder, std::nullopt);
       if (!stop_) journal_.keep(job, *run);
     }
-    if (exit_status(*run) != kExitViolated || std::exchange(has_counterexample_, true)) run->traces.clear();
+    if (experiment::exit_status(*run) != experiment::kExitViolated || std::exchange(has_counterexample_, true))
+      run->traces.clear();
     tell(fmt::format("{}: {}{}", label, run_line(*run),
                      is_kept ? " (kept from before)"
                      : stop_ ? " (cut short, so not kept)"
@@ -278,14 +282,14 @@ class Controller {
     for (const std::string& series : searched_) tell(saturation_line(saturations.emplace_back(saturation_of(series))));
     for (std::vector<VerbResult>& runs : runs_) results_.push_back(summarise_point(std::move(runs)));
     const std::vector<SweepPoint> done(points_.all.begin(), points_.all.begin() + std::ssize(results_));
-    VerbResult sweep = done.empty() ? VerbResult() : summarise_sweep(done, results_, 0);
+    VerbResult sweep = done.empty() ? VerbResult() : verbs::summarise_sweep(done, results_, 0);
     sweep.verb = command_.verb;
     sweep.file = command_.files.front().string();
     sweep.seed = make_job(command_, points_, points_.all.front(), 0).seed;
     sweep.lines.clear();  // each run has had its own
     sweep.metrics.erase("messages_per_second");
     if (is_load_) sweep.metrics.erase("messages");
-    if (points_.is_quantas && !done.empty()) plugin<QuantasReader>().add_metrics(done, sweep);
+    if (points_.is_quantas && !done.empty()) modules::plugin<verbs::QuantasReader>().add_metrics(done, sweep);
     if (points_.all.size() == 1 && !done.empty()) {
       sweep.verdicts = results_.front().verdicts;
       sweep.metrics.insert(results_.front().metrics.begin(), results_.front().metrics.end());
@@ -300,7 +304,7 @@ class Controller {
     if (!saturations.empty()) sweep.details["saturation"] = saturations;
     std::erase_if(other_runs_.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kViolated; });
     other_runs_.details = nullptr;
-    merge_verdicts(other_runs_, "a run was not counted", sweep);
+    experiment::merge_verdicts(other_runs_, "a run was not counted", sweep);
     if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
     if (calibrations_.empty() || stop_) return sweep;
     tell("simulating");
@@ -313,12 +317,12 @@ class Controller {
   const Command& command_;
   const HostsCommand& given_;
   const std::atomic<bool>& stop_;
-  Listener& listener_;
-  bool is_load_ = command_.verb_has(VerbRow::kOffersLoad);
+  verbs::Listener& listener_;
+  bool is_load_ = command_.verb_has(verbs::VerbRow::kOffersLoad);
   std::vector<Host> hosts_;
   Points points_;
   Bundle bundle_;
-  PathLock lock_;
+  support::PathLock lock_;
   Journal journal_;
   std::vector<std::vector<VerbResult>> runs_;  // of the first points
   std::vector<VerbResult> results_;            // their summaries
@@ -347,10 +351,10 @@ VerbResult follow_on_hosts(const Command& command, const HostsCommand& given, co
   const std::vector<hosts::Host> all = hosts::read_hosts(given);
   const std::vector<SweepPoint> points{{{}, {}, finding.cluster, {}}};
   const hosts::Bundle bundle = hosts::make_bundle(points, !all.front().name.empty());
-  const PathLock lock = lock_folder(command.out);
+  const support::PathLock lock = lock_folder(command.out);
   hosts::Fleet fleet(stop);
   if (!fleet.connect(all, given, bundle, command.out)) {
-    VerbResult result = empty_result(command);
+    VerbResult result = verbs::empty_result(command);
     result.verdicts.push_back({"followed", Verdict::kUnknown, 0, "interrupted before the first step"});
     return result;
   }
@@ -365,4 +369,4 @@ VerbResult follow_on_hosts(const Command& command, const HostsCommand& given, co
                            stop);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -17,7 +17,7 @@
 #include "support/json_text.hpp"
 #include "support/thread_time.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // Pairs of nanoseconds and a count, finer than a Histogram.
@@ -45,7 +45,7 @@ nlohmann::json session_traffic(const StoreCluster& cluster) {
 }
 
 Command generator_command(const Place& order, std::uint32_t index, std::uint32_t generators) {
-  Command command = load_command(read_load(order));
+  Command command = load_command(experiment::read_load(order));
   StoreCommand& store = command.own<StoreCommand>();
   store.rate /= generators;
   store.keys =
@@ -62,7 +62,7 @@ class Generator {
   Generator(const Place& order, const std::atomic<bool>& stop)
       : stop_(stop),
         index_(order.require("generator").json()),
-        generators_(read_load(order).generators),
+        generators_(experiment::read_load(order).generators),
         tick_zero_(from_micros(order.require("tick_zero").json())),
         folder_(std::filesystem::path(order.file()).parent_path()),
         command_(generator_command(order, index_, generators_)) {
@@ -84,7 +84,7 @@ class Generator {
     cluster.await_sessions(patience_.value_or(kMaxSilence), [&](bool are_open) {
       if (!are_open && !patience_) return cluster.end();
       if (are_open) time_lone_request(cluster.pool());
-      write_text(folder_ / kLoadReady, "");
+      experiment::write_text(folder_ / kLoadReady, "");
       begin(cluster, load, timer);
     });
     timer.expires_at(tick_zero_);
@@ -206,7 +206,7 @@ std::string generator_file(std::uint32_t index, const std::string& name) {
   return index == 0 ? name : generator_name(index) + "/" + name;
 }
 
-Command load_command(const LoadSection& load) {
+Command load_command(const experiment::LoadSection& load) {
   Command command;
   command.verb = "load";
   command.own<ClusterCommand>().seconds = load.seconds;
@@ -223,11 +223,12 @@ Command load_command(const LoadSection& load) {
 
 int drive_load(const std::filesystem::path& file, const std::atomic<bool>& stop) {
   raise_open_file_limit();
-  const nlohmann::json order = read_json_file(file);
+  const nlohmann::json order = support::read_json_file(file);
   const VerbResult result = Generator(Place(order, file.string()), stop).run();
-  for (const KeptFile& page : result.files) write_text(file.parent_path() / page.name, page.text);
-  write_text(file.parent_path() / kLoadResult, faults::write_json(pack_result(result)));
-  return kExitHolds;
+  for (const experiment::KeptFile& page : result.files)
+    experiment::write_text(file.parent_path() / page.name, page.text);
+  experiment::write_text(file.parent_path() / kLoadResult, support::write_json(pack_result(result)));
+  return experiment::kExitHolds;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

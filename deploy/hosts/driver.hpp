@@ -9,7 +9,7 @@
 #include "net/store/load/load.hpp"
 #include "verbs/command/command.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 inline constexpr const char* kLoadResult = "load.json";
 inline constexpr const char* kLoadErrors = "load.err";
@@ -27,11 +27,11 @@ std::string generator_name(std::uint32_t index);
 std::string generator_file(std::uint32_t index, const std::string& name);
 
 // The options that the section stands for.
-Command load_command(const LoadSection& load);
+Command load_command(const experiment::LoadSection& load);
 
 // `file` has `load`, `generator`, its `first` client, `sessions`, `seed`, `traces`, `history` and `tick_zero`, and is
 // a generator_file(). The load begins when all sessions are open or, if the file has a `patience`, when none has opened
 // for so many seconds. Leaves kLoadResult beside it.
 int drive_load(const std::filesystem::path& file, const std::atomic<bool>& stop);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

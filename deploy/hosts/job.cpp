@@ -18,7 +18,7 @@
 #include "support/error.hpp"
 #include "verbs/sweep/run_sweep.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 void await_generators(LifeCycle& life, RemoteCluster& cluster, UsageLog& usage) {
@@ -36,7 +36,7 @@ void await_work(LifeCycle& life, RemoteCluster& cluster, const Job& job, UsageLo
     return;
   }
   RunGoal goal = goal_of(experiment, job.seconds);
-  goal.whole_time = serves_outside(experiment, find_protocol(experiment));
+  goal.whole_time = serves_outside(experiment, verbs::find_protocol(experiment));
   goal.length = job.length;
   life.run(goal);
 }
@@ -83,7 +83,7 @@ void add_untraced_properties(const Experiment& experiment, VerbResult& result) {
 }  // namespace
 
 VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const std::atomic<bool>& stop,
-                   const ClusterWatch& watch) {
+                   const verbs::ClusterWatch& watch) {
   const Experiment& experiment = job.experiment();
   RemoteCluster cluster(fleet, job);
   UsageLog usage(fleet, cluster);
@@ -96,7 +96,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     merged = cluster.merged(begin);
     details["timeline"] = step_timeline(merged->trace, begin);
   }
-  VerbResult result = judge_run(experiment, find_protocol(experiment), run, std::move(merged),
+  VerbResult result = judge_run(experiment, verbs::find_protocol(experiment), run, std::move(merged),
                                 job.alone ? "store.trace.jsonl" : "up.trace.jsonl");
   if (!job.load) add_simulated_figures(experiment, run, cluster.distances(), stop, result);
   const bool conforms = job.traces && !job.alone && (!job.load || command.own<StoreCommand>().traces);
@@ -106,7 +106,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     result.details.erase("operations");
   }
   // A failed handler ends the run, and then says more than the load could.
-  const bool has_failed = !run.failure.empty() && exit_status(result) == kExitViolated;
+  const bool has_failed = !run.failure.empty() && experiment::exit_status(result) == experiment::kExitViolated;
   if (stop && !has_load_results(cluster, run)) {
     result.verdicts.push_back({"answers", Verdict::kUnknown, 0, "interrupted before the load began"});
   } else if (job.load && !has_failed) {
@@ -119,7 +119,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
   }
   if (!job.traces && job.has_generators()) add_untraced_properties(experiment, result);
   details.emplace("timeline", nlohmann::json::array());
-  merge_repeated_verdicts(result);
+  experiment::merge_repeated_verdicts(result);
   add_signature_metrics(details["nodes"], result);
   add_faults_of_nodes(experiment, run.seconds, cluster.start_error(), details["faults"]);
   details["seconds"] = run.seconds;
@@ -137,4 +137,4 @@ VerbResult follow_job(Fleet& fleet, const Job& job, const std::atomic<bool>& sto
   return result;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

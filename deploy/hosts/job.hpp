@@ -14,14 +14,14 @@
 #include "deploy/store/store_command.hpp"
 #include "experiment/readers/load_reader.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct Job {
   const SweepPoint* point = nullptr;
-  std::optional<LoadSection> load = {};  // none: `up`
-  std::optional<Offer> offer = {};       // that load, unless the protocol is a store
-  std::optional<RunLength> length = {};  // of a QUANTAS document
-  double seconds = 0;                    // that the command gives to `up`; 0: none
+  std::optional<experiment::LoadSection> load = {};  // none: `up`
+  std::optional<Offer> offer = {};                   // that load, unless the protocol is a store
+  std::optional<experiment::RunLength> length = {};  // of a QUANTAS document
+  double seconds = 0;                                // that the command gives to `up`; 0: none
   bool traces = true;
   std::uint64_t seed = 1;
   std::filesystem::path folder = {};       // for its logs and traces; emptied
@@ -39,7 +39,7 @@ std::vector<std::size_t> place_processes(const Experiment& experiment, std::uint
 
 // details["run"] has `faults`, `nodes`, `timeline` and `clocks` (docs/hosts.md). Throws EnvironmentError.
 VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const std::atomic<bool>& stop,
-                   const ClusterWatch& watch = {});
+                   const verbs::ClusterWatch& watch = {});
 
 // For a job with a finding.
 VerbResult follow_job(Fleet& fleet, const Job& job, const std::atomic<bool>& stop);
@@ -52,4 +52,4 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop);
 void add_simulated_load(const Job& job, const FinishedRun& run, const HostDistances& distances,
                         const std::atomic<bool>& stop, VerbResult& result);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -10,13 +10,14 @@
 #include "modules/loaded.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 std::filesystem::path Journal::file_of(const Job& job) const {
   const std::string run = fmt::format("{} {} {} {} {}", job.folder.filename().string(), job.seed, job.seconds,
                                       job.length ? job.length->seconds : 0, job.traces);
-  return folder_ / digest_of({setting_, run, faults::write_json(with_digests_of_files(job.experiment().document)),
-                              libraries_of_protocol(job.experiment().protocol)});
+  return folder_ / modules::digest_of({setting_, run,
+                                       support::write_json(modules::with_digests_of_files(job.experiment().document)),
+                                       modules::libraries_of_protocol(job.experiment().protocol)});
 }
 
 std::optional<VerbResult> Journal::find(const Job& job) const {
@@ -29,13 +30,13 @@ std::optional<VerbResult> Journal::find(const Job& job) const {
 }
 
 void Journal::keep(const Job& job, const VerbResult& result) const {
-  write_text(file_of(job), faults::write_json(pack_result(result)));
+  experiment::write_text(file_of(job), support::write_json(pack_result(result)));
 }
 
 void Journal::close() const {
   std::error_code ignored;
   for (const std::filesystem::path& file : own_) remove(file, ignored);
-  if (!remove(folder_, ignored)) move_aside_within(folder_.parent_path(), {folder_});
+  if (!remove(folder_, ignored)) experiment::move_aside_within(folder_.parent_path(), {folder_});
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -9,13 +9,13 @@
 #include "deploy/hosts/job.hpp"
 #include "verbs/sweep/earlier_sweep.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 class Journal {
  public:
   // `setting` is whatever else decides a result: the code, the hosts, the verb.
   Journal(const std::filesystem::path& out, std::string setting)
-      : folder_(out / kUnfinishedRuns), setting_(std::move(setting)) {}
+      : folder_(out / verbs::kUnfinishedRuns), setting_(std::move(setting)) {}
 
   // For what is known only once the hosts have answered.
   void add_setting(const std::string& more) { setting_ += more; }
@@ -33,4 +33,4 @@ class Journal {
   mutable std::set<std::filesystem::path> own_;  // the files of the jobs that were looked for
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

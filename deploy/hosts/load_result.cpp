@@ -10,7 +10,7 @@
 #include "support/error.hpp"
 #include "verbs/sweep/run_sweep.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 VerbResult result_of_generator(const Fleet& fleet, const RemoteCluster& cluster, const FinishedRun& run,
@@ -25,7 +25,7 @@ VerbResult result_of_generator(const Fleet& fleet, const RemoteCluster& cluster,
     if (last.starts_with(kName)) last.erase(0, kName.size());
     fleet.fail(cluster.generator_host(index), "the load generator failed: " + last);
   }
-  VerbResult result = unpack_result(read_json_file(folder / kLoadResult));
+  VerbResult result = unpack_result(support::read_json_file(folder / kLoadResult));
   if (!run.failure.empty() && result.metrics["operations"] == 0) throw EnvironmentError(run.failure);
   for (const std::uint32_t server : result.details.value("unreachable_servers", std::vector<std::uint32_t>{}))
     if (const Host& host = fleet[cluster.host_of(server)].host; !host.name.empty())
@@ -37,7 +37,7 @@ VerbResult result_of_generator(const Fleet& fleet, const RemoteCluster& cluster,
 }
 
 void add_generator(const VerbResult& one, std::uint32_t index, VerbResult& all) {
-  merge_verdicts(one, fmt::format("generator = {}", index), all);
+  experiment::merge_verdicts(one, fmt::format("generator = {}", index), all);
   for (const char* name :
        {"operations", "operations_per_second", "unanswered", "turned_away", "sessions", "setup_cpu_seconds"})
     all.metrics[name] += one.metrics.at(name);
@@ -98,4 +98,4 @@ void add_signature_metrics(const nlohmann::json& nodes, VerbResult& result) {
   result.metrics["signatures_on_cuda_percent"] = 100 * total("signatures_on_cuda") / signatures;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -3,7 +3,7 @@
 
 #include "deploy/hosts/remote_cluster.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // A generator that is interrupted while it starts leaves none.
 bool has_load_results(const RemoteCluster& cluster, const FinishedRun& run);
@@ -14,4 +14,4 @@ VerbResult result_of_load(const Fleet& fleet, const RemoteCluster& cluster, cons
 // Adds what the servers' `nodes` say of their signatures: batch sizes, and who verified them.
 void add_signature_metrics(const nlohmann::json& nodes, VerbResult& result);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

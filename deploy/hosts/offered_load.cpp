@@ -12,7 +12,7 @@
 #include "modules/parameters_in_effect.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // As in the papers' benchmarks, no client uses a faulty server. So the rate stays what it is without faults.
@@ -41,7 +41,7 @@ void check_hook(const Experiment& experiment, const ErasedConfig& config) {
 
 void check_offered_section(const Experiment& experiment, const ErasedConfig& config) {
   constexpr double kMostRequests = 1e7;  // the launcher keeps some 200 bytes of each
-  const LoadSection load = read_load(experiment.place());
+  const experiment::LoadSection load = experiment::read_load(experiment.place());
   if (load.rate <= 0)
     experiment.place().fail_at("load", "expected a rate, such as --rate 100: only a store has a closed loop");
   const Place section = experiment.place().require("load");
@@ -74,14 +74,15 @@ void prepare_offer(Experiment& experiment) {
   constexpr const char* kSwitch = "awaits_requests";
   if (experiment.is_plain || experiment.is_study)
     experiment.place().fail_at("protocol", "expected a protocol that runs on real nodes");
-  if (parameters_in_effect(experiment).contains(kSwitch)) experiment.document["parameters"].emplace(kSwitch, true);
-  const ErasedConfig config = honest_config<Erased>(experiment);
+  if (modules::parameters_in_effect(experiment).contains(kSwitch))
+    experiment.document["parameters"].emplace(kSwitch, true);
+  const ErasedConfig config = modules::honest_config<Erased>(experiment);
   check_hook(experiment, config);
   check_offered_section(experiment, config);
 }
 
 Offer offer_of(const Experiment& experiment, std::uint64_t seed) {
-  const LoadSection load = read_load(experiment.place());
+  const experiment::LoadSection load = experiment::read_load(experiment.place());
   return {load.rate, load.warm_up + load.seconds, seed, load.value_bytes,
           load.processes.empty() ? faultless_servers(experiment) : load.processes};
 }
@@ -126,4 +127,4 @@ VerbResult result_of_offer(const Job& job, const FinishedRun& run) {
   return result;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

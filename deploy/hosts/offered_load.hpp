@@ -4,7 +4,7 @@
 #include "deploy/hosts/bottleneck.hpp"
 #include "deploy/hosts/job.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // Sets the parameter awaits_requests, if the protocol has it. Throws InputError if the protocol takes no requests, or
 // the section `load` has what only a store can use.
@@ -19,4 +19,4 @@ void await_offer(LifeCycle& life, const RemoteCluster& cluster, const Job& job, 
 // What result_of_load() has for a store.
 VerbResult result_of_offer(const Job& job, const FinishedRun& run);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

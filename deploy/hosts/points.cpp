@@ -21,7 +21,7 @@
 #include "verbs/sweep/run_sweep.hpp"
 #include "verbs/sweep/sweep_command.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // Parameters that are swept or set stay as they are when the experiment becomes that of a store.
@@ -50,13 +50,13 @@ void set_rate(SweepPoint& point, double rate) {
 // A search adds points that differ in their rate, so all points get that column.
 void prepare_searches(const HostsCommand& given, std::vector<SweepPoint>& points) {
   constexpr double kFirstRate = 100;
-  if (std::ranges::none_of(points,
-                           [](const SweepPoint& point) { return read_load(point.experiment.place()).saturate; }))
+  if (std::ranges::none_of(
+          points, [](const SweepPoint& point) { return experiment::read_load(point.experiment.place()).saturate; }))
     return;
   if (given.predict) throw InputError("command line", "--predict", "expected given rates, not load/saturate");
   std::set<std::string> searched;
   for (SweepPoint& point : points) {
-    const LoadSection load = read_load(point.experiment.place());
+    const experiment::LoadSection load = experiment::read_load(point.experiment.place());
     if (load.saturate && !searched.insert(series_of(point)).second)
       point.experiment.place().require("load").fail_at(
           "saturate", "expected no sweep of rate or sessions beside it; --rate sets the first rate");
@@ -65,7 +65,7 @@ void prepare_searches(const HostsCommand& given, std::vector<SweepPoint>& points
 }
 
 void check_generators(const Command& command, const Experiment& store) {
-  const LoadSection load = read_load(store.place());
+  const experiment::LoadSection load = experiment::read_load(store.place());
   if (load.generators == 1) return;
   const Place place = store.place().require("load").require("generators");
   if (command.own<StoreCommand>().traces) place.fail("expected 1 with --traces, whose clients need one clock");
@@ -75,7 +75,7 @@ void check_generators(const Command& command, const Experiment& store) {
 
 // A prediction is calibrated with one number of sessions, so it does not have them `follow_rate`.
 void make_store(const Command& command, bool follow_rate, SweepPoint& point) {
-  StoreCommand store = load_command(read_load(point.experiment.place())).own<StoreCommand>();
+  StoreCommand store = load_command(experiment::read_load(point.experiment.place())).own<StoreCommand>();
   store.traces = command.own<StoreCommand>().traces;
   if (follow_rate) store = with_enough_sessions(point.experiment, store);
   point.experiment = with_equal_batches(as_store(point.experiment, store, chosen_parameters(command, point)));
@@ -100,22 +100,22 @@ void make_store(const Command& command, bool follow_rate, SweepPoint& point) {
 
 void check_point(const Command& command, const HostsCommand& given, SweepPoint& point) {
   const bool is_local = given.hosts.empty() && given.hosts_file.empty() && given.launcher == "ssh";
-  const bool is_load = command.verb_has(VerbRow::kOffersLoad);
+  const bool is_load = command.verb_has(verbs::VerbRow::kOffersLoad);
   const bool has_generators = is_load && is_store(point.experiment);
   if (has_generators) make_store(command, !given.predict, point);
   if (is_load && !has_generators) prepare_offer(point.experiment);
   if (given.predict && !has_generators)
     throw InputError("command line", "--predict", "expected replicated stores, whose closed loops calibrate it");
   Experiment& experiment = point.experiment;
-  const ProtocolEntry& entry = find_protocol(experiment);
+  const ProtocolEntry& entry = verbs::find_protocol(experiment);
   entry.validate(experiment);
-  refuse_missing_links(entry, experiment);
-  if (is_load && read_load(experiment.place()).simulated) {
+  verbs::refuse_missing_links(entry, experiment);
+  if (is_load && experiment::read_load(experiment.place()).simulated) {
     if (has_generators) check_simulated(experiment);
     return;
   }
   if (experiment.deploy.shape) check_shape(experiment);
-  if (!is_load || command.own<StoreCommand>().traces) find_models(experiment);
+  if (!is_load || command.own<StoreCommand>().traces) experiment::find_models(experiment);
   if (const std::string obstacle = is_local && !has_generators ? why_too_large(experiment, entry) : "";
       !obstacle.empty())
     throw InputError(experiment.file.string(), "/n", obstacle);
@@ -140,22 +140,23 @@ Points read_points(const Command& command, const HostsCommand& given) {
   const std::filesystem::path& file = command.files.front();
   Command loaded = command;
   loaded.settings.insert(loaded.settings.end(), given.load_settings.begin(), given.load_settings.end());
-  const nlohmann::json document = document_of(loaded);
-  const bool is_load = command.verb_has(VerbRow::kOffersLoad);
-  Points points{{}, !is_load && is_quantas(document)};
-  points.all = points.is_quantas ? plugin<QuantasReader>().read(document, file, QuantasMode::kConcrete)
-                                 : parse_sweep(document, file);
-  select_points(command.own<SweepCommand>().only, points.all);
+  const nlohmann::json document = verbs::document_of(loaded);
+  const bool is_load = command.verb_has(verbs::VerbRow::kOffersLoad);
+  Points points{{}, !is_load && experiment::is_quantas(document)};
+  points.all = points.is_quantas
+                   ? modules::plugin<verbs::QuantasReader>().read(document, file, verbs::QuantasMode::kConcrete)
+                   : verbs::parse_sweep(document, file);
+  verbs::select_points(command.own<verbs::SweepCommand>().only, points.all);
   if (is_load) prepare_searches(given, points.all);
   points.plain = points.all;
   for (SweepPoint& point : points.all) {
-    check_at_point(point, [&] { check_point(command, given, point); });
+    verbs::check_at_point(point, [&] { check_point(command, given, point); });
     if (point.at.empty()) point.at.emplace_back("protocol", point.experiment.protocol);
     for (const std::string& note : point.notes)
-      if (!command.quiet) complain("warning: " + note);
+      if (!command.quiet) support::complain("warning: " + note);
   }
   if (!command.quiet && !points.all.front().experiment.deploy.hosts.empty())
-    complain(
+    support::complain(
         "warning: /deploy/hosts is for --ssh and is not used; only --hosts and --hosts-file name hosts to log in to");
   return points;
 }
@@ -170,7 +171,8 @@ void insert_rate(const Command& command, Points& points, std::size_t at, double 
 }
 
 std::uint64_t runs_of(const Command& command, const Points& points, const SweepPoint& point) {
-  if (command.verb_has(VerbRow::kOffersLoad)) return command.runs.value_or(read_load(point.experiment.place()).runs);
+  if (command.verb_has(verbs::VerbRow::kOffersLoad))
+    return command.runs.value_or(experiment::read_load(point.experiment.place()).runs);
   return command.runs.value_or(points.is_quantas ? point.experiment.runs : 1);
 }
 
@@ -179,7 +181,7 @@ Job make_job(const Command& command, const Points& points, const SweepPoint& poi
   Job job{.point = &point};
   job.seed = command.seed.value_or(experiment.seed.value_or(1));
   if (index > 0) job.seed = Rng::stream(job.seed, index).next();
-  if (command.verb_has(VerbRow::kOffersLoad)) job.load = read_load(experiment.place());
+  if (command.verb_has(verbs::VerbRow::kOffersLoad)) job.load = experiment::read_load(experiment.place());
   if (job.load && !is_store(experiment)) job.offer = offer_of(experiment, job.seed);
   // A store has its history and the digests of its logs. Of any other protocol, only a trace can be checked.
   job.traces = experiment.deploy.trace_mib > 0 && (!job.has_generators() || command.own<StoreCommand>().traces);
@@ -203,4 +205,4 @@ std::string series_of(const SweepPoint& point, bool without_n) {
   return words.empty() ? point.experiment.protocol : fmt::to_string(fmt::join(words, ", "));
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -5,7 +5,7 @@
 
 #include "deploy/hosts/job.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct Points {
   std::vector<SweepPoint> all;
@@ -28,4 +28,4 @@ Job make_job(const Command& command, const Points& points, const SweepPoint& poi
 // What tells a point's curve from others: all that is swept but the offered load, and n if `without_n`.
 std::string series_of(const SweepPoint& point, bool without_n = false);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -10,7 +10,7 @@
 #include "deploy/simulated/cost_fit.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 nlohmann::json performance_to_json(const Performance& performance) {
@@ -24,8 +24,8 @@ Experiment resized(const Experiment& experiment, std::uint32_t n) {
   nlohmann::json document = experiment.document;
   document["n"] = n;
   document["t"] = std::uint64_t{n - 1} * experiment.t / std::max(1U, experiment.n - 1);
-  Experiment larger = parse_experiment(std::move(document), experiment.file);
-  find_protocol(larger).validate(larger);
+  Experiment larger = experiment::parse_experiment(std::move(document), experiment.file);
+  verbs::find_protocol(larger).validate(larger);
   return larger;
 }
 
@@ -121,7 +121,8 @@ class Predictor {
       const auto [peak, is_new] =
           peaks.try_emplace(fmt::format("{} {} {}", store.n, store.t, store.parameters().json().dump()));
       if (is_new) peak->second = simulate_load(store, costs, 0, stop_);
-      nlohmann::json row = predicted_row(series, store, read_load(store.place()).rate, costs, peak->second, stop_);
+      nlohmann::json row =
+          predicted_row(series, store, experiment::read_load(store.place()).rate, costs, peak->second, stop_);
       row["measured"] = performance_to_json(performance_of(results[at]));
       const char* const metric = judged_metric(row);
       if (const double measured = row["measured"][metric]; measured > 0)
@@ -188,4 +189,4 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
   return predictor.result();
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -7,7 +7,7 @@
 
 #include "deploy/hosts/calibration.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // Throws InputError unless a point is free of faults, and such points can have these numbers of servers.
 void check_predictable(const std::vector<SweepPoint>& points, const std::vector<std::uint32_t>& sizes);
@@ -19,4 +19,4 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
                        const std::vector<VerbResult>& results, const std::vector<std::uint32_t>& sizes,
                        const TellLine& tell, const std::atomic<bool>& stop);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -14,7 +14,7 @@
 #include "deploy/store/store_command.hpp"
 #include "support/privacy.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // An agent needs the plan only. The rest may name files that its host does not have.
@@ -37,11 +37,11 @@ std::vector<std::size_t> place_processes(const Experiment& experiment, std::uint
   return host_of;
 }
 
-RemoteCluster::RemoteCluster(Fleet& fleet, const Job& job)
+hosts::RemoteCluster(Fleet& fleet, const Job& job)
     : fleet_(fleet),
       job_(job),
-      host_of_(
-          place_processes(job.experiment(), find_protocol(job.experiment()).processes(job.experiment()), fleet.size())),
+      host_of_(place_processes(job.experiment(), verbs::find_protocol(job.experiment()).processes(job.experiment()),
+                               fleet.size())),
       client_host_(host_of_.back()),
       is_armed_(job.experiment().deploy.kills.size(), true) {
   for (std::uint32_t index = 0; index < generators(); ++index)
@@ -156,7 +156,7 @@ void RemoteCluster::pump() {
   for (auto& [host, trigger] : fleet_.take_triggers()) {
     // The agent does not know which entries other hosts have used up.
     auto order = std::get<request::Kill>(request::read(trigger));
-    const std::vector<Kill>& kills = job_.experiment().deploy.kills;
+    const std::vector<experiment::Kill>& kills = job_.experiment().deploy.kills;
     const std::string& output = kills.at(order.kill).on_output;
     while (order.kill < kills.size() && (!is_armed_[order.kill] || kills[order.kill].on_output != output)) ++order.kill;
     if (order.kill == kills.size()) continue;
@@ -290,7 +290,7 @@ void RemoteCluster::fetch(bool traces_only) {
   for (std::size_t host = 0; host < fleet_.size(); ++host)
     for (std::size_t at = 0; at < requests[host]["files"].size(); ++at)
       if (const nlohmann::json& text = texts[host].at(at); !text.is_null())
-        write_text(job_.folder / requests[host]["files"][at].get<std::string>(), text);
+        experiment::write_text(job_.folder / requests[host]["files"][at].get<std::string>(), text);
 }
 
 tcp::MergedTrace RemoteCluster::merged(double& begin) const {
@@ -309,8 +309,8 @@ tcp::MergedTrace RemoteCluster::merged(double& begin) const {
   }
   tcp::MergedTrace all = merge_run(traces, job_.experiment(), job_.seed, final_kills_);
   begin = all.trace.steps.empty() ? 0 : (static_cast<double>(first) - kLead) / 1e6;
-  align_steps(all.trace, [&](std::uint32_t id) { return host_of_[id] == client_host_; });
+  verbs::align_steps(all.trace, [&](std::uint32_t id) { return host_of_[id] == client_host_; });
   return all;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

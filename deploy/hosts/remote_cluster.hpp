@@ -8,7 +8,7 @@
 #include "deploy/hosts/job.hpp"
 #include "net/tcp/cluster.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 class RemoteCluster : public RunningCluster {
  public:
@@ -78,4 +78,4 @@ class RemoteCluster : public RunningCluster {
   bool has_load_begun_ = false;
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

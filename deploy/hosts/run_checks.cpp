@@ -16,28 +16,29 @@
 #include "verbs/verify/model_file.hpp"
 #include "verbs/verify/verify_models.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 void add_not_applicable(const std::string& property, const std::string& why, VerbResult& result) {
   result.verdicts.push_back({property, Verdict::kUnknown, 0, why});
-  set_aside(property, result);
+  experiment::set_aside(property, result);
 }
 
 void conform_to_file(Command command, const std::filesystem::path& file, const ProtocolEntry& entry,
                      const std::atomic<bool>& stop, VerbResult& result) {
-  const KeptTrace& kept = result.traces.back();
+  const experiment::KeptTrace& kept = result.traces.back();
   const std::string property = "conforms to " + file.filename().string();
   VerbResult found;
   if (file.extension() == ".pyv") {
-    if (refinement_of(entry.name) == nullptr) return add_not_applicable(property, "there is no mapping to it", result);
-    command.own<ConformCommand>().model = file;
-    found = conform_first_order(command, kept.trace, kept.name, stop);
+    if (verbs::refinement_of(entry.name) == nullptr)
+      return add_not_applicable(property, "there is no mapping to it", result);
+    command.own<verbs::ConformCommand>().model = file;
+    found = verbs::conform_first_order(command, kept.trace, kept.name, stop);
   } else {
-    const ThresholdAutomaton model = read_model_file(file);
+    const ThresholdAutomaton model = verbs::read_model_file(file);
     if (std::ranges::count(entry.models, model.name) == 0)
       return add_not_applicable(property, "there is no mapping to it", result);
-    found = conform_trace(kept.trace, kept.name, model, stop);
+    found = verbs::conform_trace(kept.trace, kept.name, model, stop);
   }
   if (found.facts.contains("out_of_scope")) return add_not_applicable(property, found.facts["out_of_scope"], result);
   for (PropertyVerdict& verdict : found.verdicts) {
@@ -50,15 +51,15 @@ void conform_to_file(Command command, const std::filesystem::path& file, const P
 
 void add_conformance(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop,
                      VerbResult& result) {
-  const ProtocolEntry& entry = find_protocol(experiment);
+  const ProtocolEntry& entry = verbs::find_protocol(experiment);
   std::vector<std::filesystem::path> files = experiment.verify.models;
   try {
-    if (files.empty() && !entry.models.empty()) files.push_back(own_automaton(entry, command.source));
+    if (files.empty() && !entry.models.empty()) files.push_back(verbs::own_automaton(entry, command.source));
     for (const std::filesystem::path& file : files) conform_to_file(command, file, entry, stop, result);
   } catch (const InputError& error) {
     // Hours of other runs must not be lost to one trace that a mapping refuses.
     result.verdicts.push_back({"conformance", Verdict::kUnknown, 0, error.what()});
-    if (files.empty()) set_aside("conformance", result);
+    if (files.empty()) experiment::set_aside("conformance", result);
   }
 }
 
@@ -85,7 +86,8 @@ void add_faults_of_nodes(const Experiment& experiment, double seconds, double st
     list.push_back({{"kind", kind}, {"process", process}, {"planned", planned}});
     // A sender looks at its clock for each message, so only the clock can make a partition late.
     if (process == kNoProcess)
-      list.back().update({{"process", nullptr}, {"happened", planned}, {"error", start_error + kMaxDrift * planned}});
+      list.back().update(
+          {{"process", nullptr}, {"happened", planned}, {"error", start_error + verbs::kMaxDrift * planned}});
   }
   auto& all = list.get_ref<nlohmann::json::array_t&>();
   std::ranges::stable_sort(all, {}, fault_seconds);
@@ -102,4 +104,4 @@ std::string fault_text(const nlohmann::json& fault) {
   return fault.at("process").is_null() ? kind : kind + " of " + fault["process"].dump();
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

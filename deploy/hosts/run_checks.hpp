@@ -5,7 +5,7 @@
 
 #include "verbs/command/command.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // Checks the result's trace against the experiment's models, or else the protocol's own. A model that cannot be applied
 // goes to `not_checked`.
@@ -28,4 +28,4 @@ std::string bottleneck_line(const nlohmann::json& run);
 // "crash of 0"
 std::string fault_text(const nlohmann::json& fault);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 bool was_ended_by_violation(const VerbResult& run) {
-  return exit_status(run) == kExitViolated && !run.metrics.contains("latency_ms_p50");
+  return experiment::exit_status(run) == experiment::kExitViolated && !run.metrics.contains("latency_ms_p50");
 }
 
 bool is_beyond_capacity(const VerbResult& run) {
@@ -13,7 +13,7 @@ bool is_beyond_capacity(const VerbResult& run) {
 }
 
 // No queue shows that requests were given up, and that of a run with few requests is too short to show overload.
-bool has_served(const VerbResult& run, const LoadSection& load) {
+bool has_served(const VerbResult& run, const experiment::LoadSection& load) {
   constexpr double kLeastPercent = 95;
   constexpr double kEnoughRequests = 100;
   constexpr double kLeastShare = 0.75;  // of the rate; the search is no more exact
@@ -32,4 +32,4 @@ std::string saturation_line(const nlohmann::json& found) {
                      found.value("served", 0.0), overloaded > 0 ? fmt::to_string(overloaded) : "none of the rates");
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

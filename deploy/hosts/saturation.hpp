@@ -8,7 +8,7 @@
 #include "experiment/readers/load_reader.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct SaturationSearch {
   double served = 0;      // the highest rate that was; 0: none
@@ -30,9 +30,9 @@ struct SaturationSearch {
 bool was_ended_by_violation(const VerbResult& run);
 bool is_beyond_capacity(const VerbResult& run);
 // REQUIRES: the run is within capacity.
-bool has_served(const VerbResult& run, const LoadSection& load);
+bool has_served(const VerbResult& run, const experiment::LoadSection& load);
 
 // For an element of the member `saturation`.
 std::string saturation_line(const nlohmann::json& found);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

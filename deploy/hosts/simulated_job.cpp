@@ -13,7 +13,7 @@
 #include "verbs/core/missed_faults.hpp"
 #include "verbs/replay/before_crashes.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 Utilisation utilisation_of(const Experiment& store, const LoadedRun& run) {
@@ -44,7 +44,7 @@ nlohmann::json tested_bottleneck(const Job& job, Utilisation used, const LoadFig
   if (named.at("kind") != "batch") return named;
   Experiment roomier = job.experiment();
   roomier.document["parameters"][used.batch->parameter] = 2 * used.batch->requests;
-  LoadSection load = *job.load;
+  experiment::LoadSection load = *job.load;
   load.rate *= 2;
   load.max_steps /= 4;
   const double gain = run_under_load(roomier, load, job.seed, stop).figures.per_second / found.per_second - 1;
@@ -83,7 +83,7 @@ std::string why_not_steady(const Experiment& store, const LoadFigures& found) {
 }
 
 PropertyVerdict judged_verdict(const Experiment& store, const LoadedRun& loaded, std::size_t at) {
-  const PropertyInfo& property = find_protocol(store).properties[at];
+  const PropertyInfo& property = verbs::find_protocol(store).properties[at];
   PropertyVerdict found{std::string(property.name), Verdict::kHolds, 0, "simulated"};
   if (loaded.sampled.contains(at)) found.note += ", at sampled steps";
   if (loaded.run.broken.contains(at)) {
@@ -92,16 +92,16 @@ PropertyVerdict judged_verdict(const Experiment& store, const LoadedRun& loaded,
     found.verdict = Verdict::kUnknown;
     found.note = "simulated: not within the time";
   }
-  require_evidence(property, loaded.run.tested.contains(at), found);
+  experiment::require_evidence(property, loaded.run.tested.contains(at), found);
   return found;
 }
 
 void add_property_verdicts(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
-  const auto properties = find_protocol(store).properties;
+  const auto properties = verbs::find_protocol(store).properties;
   for (std::size_t at = 0; at < properties.size(); ++at)
     if (loaded.judged.contains(at)) {
       result.verdicts.push_back(judged_verdict(store, loaded, at));
-    } else if (store.document.contains("properties") && is_wanted(store, properties[at].name)) {
+    } else if (store.document.contains("properties") && modules::is_wanted(store, properties[at].name)) {
       result.verdicts.push_back(
           {std::string(properties[at].name), Verdict::kUnknown, 0, "a simulated load cannot test it"});
     }
@@ -111,14 +111,14 @@ void add_limits(const Experiment& store, const LoadedRun& loaded, VerbResult& re
   world::Scope scope;
   scope.limit("invariants", (loaded.judged.bits & loaded.sampled.bits) != 0,
               "invariants at only some steps, unless `properties` names them");
-  scope.limit("churn", has_durable_churn(store), kChurnedAreNotCorrect);
-  scope.limit("queued", (store.processing || store.crypto) && !is_store(store), kOutputsSkipQueue);
+  scope.limit("churn", has_durable_churn(store), verbs::kChurnedAreNotCorrect);
+  scope.limit("queued", (store.processing || store.crypto) && !is_store(store), verbs::kOutputsSkipQueue);
   scope.limit("joins", !store.joins.empty(), "what is sent to a process before it joins is lost; real links keep it");
-  scope.limit("settling", has_settling(find_protocol(store).properties, loaded.judged),
+  scope.limit("settling", has_settling(verbs::find_protocol(store).properties, loaded.judged),
               "\"eventually always\" is checked only at the end of a run");
-  if (!scope.limits.empty()) add_scope(scope, result);
-  name_unjudged(loaded.crashed, result);
-  name_never_correct(store, true, result);
+  if (!scope.limits.empty()) experiment::add_scope(scope, result);
+  verbs::name_unjudged(loaded.crashed, result);
+  verbs::name_never_correct(store, true, result);
 }
 
 // A store's clients open their sessions first, so a fault may be over before anything is measured.
@@ -141,7 +141,7 @@ void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, Ve
   if (!loaded.run.failure.empty())
     result.verdicts.push_back(
         {std::string(kHandlersReturn.name), Verdict::kViolated, 0, "simulated: the handler " + loaded.run.failure});
-  MissedFaultTally missed(store);
+  verbs::MissedFaultTally missed(store);
   missed.add(loaded.run, !loaded.kills.empty());
   missed.report(result);
   if (loaded.run.ending == sim::Ending::kViolation) return;
@@ -150,10 +150,11 @@ void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, Ve
                                is_store(store) ? "the simulated store stalled; check its timeouts"
                                                : "some requests, or all, were never done"});
   for (const std::string& output : loaded.missed_kills)
-    add_missed_faults({fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
-  if (loaded.has_idle_kill) add_missed_faults({"a kill did not happen, as its process was down"}, result);
+    experiment::add_missed_faults(
+        {fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
+  if (loaded.has_idle_kill) experiment::add_missed_faults({"a kill did not happen, as its process was down"}, result);
   if (loaded.has_missed_restart)
-    add_missed_faults({"the restart after a kill did not happen before the run ended"}, result);
+    experiment::add_missed_faults({"the restart after a kill did not happen before the run ended"}, result);
   if ((!loaded.missed_kills.empty() || loaded.has_missed_restart) && !is_store(store))  // as on real nodes
     result.verdicts.push_back(
         {"cluster", Verdict::kUnknown, 0, "simulated: a planned kill or restart was still to come"});
@@ -172,7 +173,7 @@ void add_caveats(const Experiment& store, const LoadedRun& run, const Utilisatio
   note(!found.is_overloaded && run.cpu_share < kFullShare && 100 * found.without_session > found.requests,
        fmt::format("{} of {} requests waited for a free session, which counts as latency; raise --sessions",
                    found.without_session, found.requests));
-  note(is_store(store) && found.in_store_p99_ms > 1000 * retry_seconds(store) &&
+  note(is_store(store) && found.in_store_p99_ms > 1000 * modules::retry_seconds(store) &&
            std::max(run.cpu_share, used.link.share) >= kFullShare,
        "clients repeat requests into a busy server, so it serves less than it could; raise parameters/retry_ticks");
 }
@@ -195,7 +196,7 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   const LoadPlan plan{.load = *job.load, .has_fixed_length = has_timed_faults(store), .offer = job.offer};
   const LoadedRun run = run_load_plan(store, plan, job.seed, stop);
   const LoadFigures& found = run.figures;
-  VerbResult result = empty_result("load", store.file, job.seed);
+  VerbResult result = verbs::empty_result("load", store.file, job.seed);
   add_simulated_figures(found, result);
   add_simulated_verdicts(store, run, result);
   add_limits(store, run, result);
@@ -252,4 +253,4 @@ void add_simulated_load(const Job& job, const FinishedRun& run, const HostDistan
   result.lines.push_back(fmt::format("note: no simulation beside this run: {}", error.what()));
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -11,7 +11,7 @@
 #include "support/error.hpp"
 #include "support/privacy.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace hosts {
 namespace {
 
@@ -25,7 +25,7 @@ Points read_single_point(Command command, const HostsCommand& given) {
   command.own<StoreCommand>().first.reset();
   Points points = read_points(command, given);
   const SweepPoint& point = points.all.front();
-  const LoadSection load = read_load(point.experiment.place());
+  const experiment::LoadSection load = experiment::read_load(point.experiment.place());
   if (points.all.size() > 1 || !is_store(point.experiment) || load.runs > 1 || load.generators > 1 || load.saturate ||
       load.simulated)
     throw InputError(command.files.front().string(), "", "expected one real run of a store, or the option --runs");
@@ -62,7 +62,7 @@ VerbResult measure_once(const VerbCall& call, const HostsCommand& given) {
   job.folder = hosts::folder_of_single_run(command);
   job.alone = command.own<StoreCommand>();
   const hosts::Bundle bundle = hosts::make_bundle(points.all, false);
-  const PathLock lock = lock_folder(command.out);
+  const support::PathLock lock = lock_folder(command.out);
   hosts::Fleet fleet(call.stop);
   VerbResult result;
   if (fleet.connect({hosts::Host()}, given, bundle, command.out)) {
@@ -89,4 +89,4 @@ void deliver_history(const Command& command) {
   std::filesystem::remove(fetched);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

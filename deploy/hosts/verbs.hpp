@@ -12,7 +12,7 @@
 #include "verbs/command/listener.hpp"
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct MeasuredSweep {
   VerbResult result;
@@ -35,4 +35,4 @@ void deliver_history(const Command& command);
 // Returns the exit status.
 int run_agent(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

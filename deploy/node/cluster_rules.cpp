@@ -23,16 +23,16 @@ std::uint64_t fault_bound_of(const Cluster& cluster) {
 
 // None if the protocol has no module. Parameters that it lacks are refused where the cluster is started, not here.
 std::optional<ErasedConfig> declared_config(const Cluster& cluster) {
-  if (cli::protocol_named(cluster.protocol) == nullptr) return std::nullopt;
+  if (verbs::protocol_named(cluster.protocol) == nullptr) return std::nullopt;
   nlohmann::json document{{"protocol", cluster.protocol}, {"n", cluster.node_count}, {"t", 0}};
   if (!cluster.topology.is_null()) document["topology"] = cluster.topology;
-  cli::Experiment experiment = cli::parse_experiment(document, cluster.file);
-  const auto read = [&](const cli::ParameterType& type, void* config) {
+  Experiment experiment = experiment::parse_experiment(document, cluster.file);
+  const auto read = [&](const experiment::ParameterType& type, void* config) {
     for (const auto& [name, value] : cluster.parameters.items())
       if (name != "t" && std::ranges::count(type.names, name) > 0) experiment.document["parameters"][name] = value;
-    cli::parameters_detail::read_object(experiment.parameters(), type, config, true);
+    experiment::parameters_detail::read_object(experiment.parameters(), type, config, true);
   };
-  return cli::loaded_module(cluster.protocol)
+  return modules::loaded_module(cluster.protocol)
       .configure({experiment.n, fault_bound_of(cluster), experiment.network.topology, read});
 }
 
@@ -53,7 +53,7 @@ StakeQuorum stake_quorum_of(const Cluster& cluster) {
 
 std::vector<std::string> unsafe_overrides(const Cluster& cluster) {
   const std::optional<ErasedConfig> config = declared_config(cluster);
-  return cli::unsafe_settings(cluster, config ? &*config : nullptr);
+  return deploy::unsafe_settings(cluster, config ? &*config : nullptr);
 }
 
 }  // namespace parley::tcp

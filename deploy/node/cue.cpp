@@ -4,22 +4,22 @@
 
 #include "support/json_text.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 // By the reader of traces.
 world::TraceStep step_of_line(const nlohmann::json& line) {
-  std::istringstream lines(faults::write_json(world::header_to_json({})) + '\n' + faults::write_json(line));
+  std::istringstream lines(support::write_json(world::header_to_json({})) + '\n' + support::write_json(line));
   return world::parse_trace(lines, "a cue").steps.at(0);
 }
 
 }  // namespace
 
 std::string write_cue(const Cue& cue) {
-  return faults::write_json({{"number", cue.number},
-                             {"step", world::step_to_json(cue.step)},
-                             {"first_sequence", cue.first_sequence},
-                             {"payload", cue.payload}});
+  return support::write_json({{"number", cue.number},
+                              {"step", world::step_to_json(cue.step)},
+                              {"first_sequence", cue.first_sequence},
+                              {"payload", cue.payload}});
 }
 
 Cue read_cue(const std::string& text) {
@@ -29,10 +29,10 @@ Cue read_cue(const std::string& text) {
 
 std::string write_cue_report(std::uint32_t number, const CueReport& report) {
   return std::to_string(number) + ' ' +
-         faults::write_json({{"step", world::step_to_json(report.step)},
-                             {"payloads", report.payloads},
-                             {"refusal", report.refusal},
-                             {"failure", report.failure}});
+         support::write_json({{"step", world::step_to_json(report.step)},
+                              {"payloads", report.payloads},
+                              {"refusal", report.refusal},
+                              {"failure", report.failure}});
 }
 
 bool is_report_of(const std::string& text, std::uint32_t number) {
@@ -44,4 +44,4 @@ CueReport read_cue_report(const std::string& text) {
   return {step_of_line(report.at("step")), report.at("payloads"), report.at("refusal"), report.at("failure")};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

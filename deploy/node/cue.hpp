@@ -7,7 +7,7 @@
 
 #include "net/world/trace.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 inline constexpr const char* kFollowsVariable = "PARLEY_FOLLOWS";  // set for nodes that step only on cues
 inline constexpr const char* kCueFile = "cue";
@@ -34,4 +34,4 @@ std::string write_cue_report(std::uint32_t number, const CueReport& report);
 bool is_report_of(const std::string& text, std::uint32_t number);
 CueReport read_cue_report(const std::string& text);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

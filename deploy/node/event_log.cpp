@@ -6,7 +6,7 @@
 #include <spdlog/sinks/stdout_sinks.h>
 #include <utility>
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 using nlohmann::ordered_json;
@@ -36,7 +36,7 @@ std::string as_members(std::uint32_t node, std::string_view name, const ordered_
   return text.substr(1, text.size() - 2);
 }
 
-EventLog::EventLog(const LogSettings& settings, std::uint32_t node)
+deploy::EventLog(const LogSettings& settings, std::uint32_t node)
     : logger_(std::make_shared<spdlog::logger>("node", std::make_shared<spdlog::sinks::stderr_sink_mt>())),
       json_(settings.format == "json"),
       node_(node) {
@@ -68,4 +68,4 @@ void EventLog::write_output(const std::string& text) {
                json_ ? as_members(node_, "output", fields) : tcp::event_text(node_, "output", fields));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -15,7 +15,7 @@ namespace spdlog {
 class logger;
 }
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct LogSettings {
   std::string level = "warning";  // debug, info, warning, error or off
@@ -43,4 +43,4 @@ class EventLog {
 // What follows the level in a line of JSON: its members, without the braces.
 std::string as_members(std::uint32_t node, std::string_view name, const nlohmann::ordered_json& fields);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -11,7 +11,7 @@
 #include "net/tcp/node.hpp"
 #include "support/streams.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 template <Process M>
 class Follower {
@@ -85,8 +85,8 @@ class Follower {
   }
 
   void tell(const CueReport& report) const {
-    say("{}{}\n", kReportPrefix, write_cue_report(cue_.number, report));
-    flush_output();
+    support::say("{}{}\n", kReportPrefix, write_cue_report(cue_.number, report));
+    support::flush_output();
   }
 
   std::filesystem::path cue_file_;
@@ -103,4 +103,4 @@ class Follower {
   std::optional<CueReport> report_;  // until the step is durable
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -9,7 +9,7 @@
 #include "net/sim/links.hpp"
 #include "net/tcp/random_seed.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 // The links refer to the network and the generator beside them, so it stays where it is.
@@ -83,4 +83,4 @@ void shape_links(const tcp::Cluster& cluster, const Experiment& experiment, Node
                              cluster.tick, seed, options.cluster);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -10,7 +10,7 @@
 #include "net/tcp/shaper.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Throws InputError where the network has what is not done to real links: reordering (latencies that differ reorder),
 // receive caps, bandwidth in bytes.
@@ -26,4 +26,4 @@ tcp::Shape make_shape(const Experiment& experiment, std::uint32_t processes, Pro
 // As the cluster file's network says, where it has one; `options` is complete but for that. Throws InputError.
 void shape_links(const tcp::Cluster& cluster, const Experiment& experiment, NodeOptions& options);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

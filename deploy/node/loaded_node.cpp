@@ -2,10 +2,10 @@
 #include "deploy/node/session.hpp"
 #include "verbs/core/hosted.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 int run_loaded_node(const Experiment& experiment, const NodeOptions& options) {
-  if (const HostedProtocol* hosted = hosted_protocol()) hosted->prepare_node(options.reports_start);
+  if (const verbs::HostedProtocol* hosted = verbs::hosted_protocol()) hosted->prepare_node(options.reports_start);
   return run_protocol_node<Erased>(experiment, options);
 }
 
@@ -14,4 +14,4 @@ std::unique_ptr<store::Session> open_loaded_session(boost::asio::io_context& io,
   return open_session<Erased>(io, experiment, options, std::move(callbacks));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -18,7 +18,7 @@
 #include "support/streams.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 namespace node_detail {
 
@@ -105,7 +105,7 @@ NodeControls make_node(const faults::MixedConfig<P>& config, const NodeOptions& 
 template <Process P>
 int run_protocol_node(const Experiment& experiment, const NodeOptions& options) {
   using M = faults::Mixed<P>;
-  faults::MixedConfig<P> config = mixed_config<P>(experiment);
+  faults::MixedConfig<P> config = modules::mixed_config<P>(experiment);
   const problems::OperationRule rule = problems::operation_rule<P>(config.honest);
   const bool is_log = node_detail::emits_log<P>(config.honest);
   return run_node_group(experiment, options, M::correct(config), process_count(config), [&](const NodeSetup& setup) {
@@ -124,10 +124,10 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
     callbacks.on_notice = setup.on_notice;
     const auto start = std::make_shared<StartUp>(setup.cluster, setup.id, facts_of<P>(config.honest),
                                                  experiment.document, files_of_node(options, setup.id));
-    if (!start->warning().empty()) complain("warning: " + start->warning());
+    if (!start->warning().empty()) support::complain("warning: " + start->warning());
     StartUp::attach(start, callbacks, &node_detail::text_of_timer<P>);
     return node_detail::make_node<P>(config, options, setup, std::move(callbacks));
   });
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

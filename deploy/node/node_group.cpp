@@ -17,7 +17,7 @@
 #include "support/error.hpp"
 #include "support/streams.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 namespace {
 
@@ -53,7 +53,7 @@ std::optional<tcp::CatchUp> begin_catch_up(const tcp::Cluster& cluster, const No
   if (quorum.weights.empty()) quorum = {std::vector<std::uint64_t>(cluster.node_count, 1), tcp::quorum_of(cluster)};
   const std::filesystem::path mark = options.folder / fmt::format("data-{}", options.id) / "catching-up";
   if (const tcp::LogOpening log = node.metrics().opening; log.is_empty || log.is_copy) {
-    write_text(mark, "");
+    experiment::write_text(mark, "");
     if (!tcp::sync_parent(mark.string())) throw EnvironmentError("cannot sync " + mark.string());
   }
   return tcp::CatchUp(options.id, std::move(quorum), mark, node.send_notice);
@@ -73,8 +73,8 @@ class StartGate {
   void look() {
     if (!is_linked_ && nodes_.front().has_all_links()) {
       is_linked_ = true;
-      say("linked\n");
-      flush_output();
+      support::say("linked\n");
+      support::flush_output();
     }
     if (!tick_zero_) {
       tick_zero_ = read_tick_zero(options_.cluster);
@@ -160,4 +160,4 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
   return run.finish(metrics());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -6,7 +6,7 @@
 
 #include "deploy/node/node_run.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // What a protocol needs to construct one node. `run` outlives the node.
 struct NodeSetup {
@@ -35,4 +35,4 @@ struct NodeControls {
 int run_node_group(const Experiment& experiment, const NodeOptions& options, const ProcessSet& correct,
                    std::uint32_t processes, const std::function<NodeControls(const NodeSetup&)>& make_node);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -25,7 +25,7 @@ struct Cluster;
 class SharedTransport;
 }  // namespace parley::tcp
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Some 300,000 steps. Trace of one node, unless told otherwise.
 inline constexpr std::uint64_t kTraceMib = 32;
@@ -77,4 +77,4 @@ int run_loaded_node(const Experiment& experiment, const NodeOptions& options);
 std::unique_ptr<store::Session> open_loaded_session(boost::asio::io_context& io, const Experiment& experiment,
                                                     const NodeOptions& options, store::Session::Callbacks callbacks);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -24,7 +24,7 @@
 #include "support/streams.hpp"
 #include "support/thread_time.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 namespace {
 
@@ -128,7 +128,7 @@ tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSe
   return node;
 }
 
-NodeRun::NodeRun(const NodeOptions& options)
+deploy::NodeRun(const NodeOptions& options)
     : options_(options),
       io_(std::make_unique<boost::asio::io_context>()),
       next_poll_(*io_, [this] { poll(); }),
@@ -166,14 +166,14 @@ void NodeRun::end_at(const world::FailedStep& failed) {
   }
   fmt::print(stderr, "parley: the handler {}\n", failed.what);
   std::fflush(stdout);
-  std::_Exit(kExitViolated);
+  std::_Exit(experiment::kExitViolated);
 }
 
 void NodeRun::report_output(const std::string& text) {
   log_.write_output(text);
   const auto matches = [&](const std::string& start) { return text.starts_with(start); };
   if (options_.quiet && std::ranges::none_of(options_.printed_outputs, matches)) return;
-  say("output {}\n", printable(text));  // poll() flushes: a system call for each would be felt
+  support::say("output {}\n", printable(text));  // poll() flushes: a system call for each would be felt
 }
 
 void NodeRun::print_if_awaited(std::size_t kind, const std::string& text) {
@@ -187,9 +187,10 @@ void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetric
   metrics_ = std::move(metrics);
   if (options_.reports_start) tally_.emplace(options_.folder, options_.id);
   serve_metrics(cluster);
-  watch_.emplace(cluster, options_.id, tcp::unsafe_overrides(cluster),
-                 shell_line({"parley", "member", "found", std::to_string(options_.id), "--cluster",
-                             absolute(options_.cluster).string(), "--out", absolute(options_.folder).string()}));
+  watch_.emplace(
+      cluster, options_.id, tcp::unsafe_overrides(cluster),
+      cluster::shell_line({"parley", "member", "found", std::to_string(options_.id), "--cluster",
+                           absolute(options_.cluster).string(), "--out", absolute(options_.folder).string()}));
   for (const tcp::NodeEvent& event : watch_->opened(metrics_().opening)) log_.write(event);
 }
 
@@ -199,8 +200,8 @@ void NodeRun::look() {
   next_look_ = now + NodeWatch::kPause;
   for (const tcp::NodeEvent& event : watch_->look(metrics_())) log_.write(event);
   if (options_.status) {
-    say("status {}\n", status_line(watch_->seen(), operations_, requests_));
-    flush_output();
+    support::say("status {}\n", status_line(watch_->seen(), operations_, requests_));
+    support::flush_output();
   }
 }
 
@@ -215,14 +216,14 @@ void NodeRun::report_start() {
                              metrics.log.syncs == 0 && metrics.log.full == 0;
     if (metrics.steps == 0 || awaits_disk) return;
     started_ = now;
-    say("started\n");
+    support::say("started\n");
   }
   bool lacks_link = false;
   for (std::size_t peer = 0; peer < metrics.transport.node_count; ++peer)
     lacks_link |= peer != options_.id && !metrics.transport.peers[peer].up;
   const tcp::TransportConfig links;
   is_connected_ = !lacks_link || now > *started_ + links.backoff_most + links.connect_deadline;
-  if (is_connected_) say("connected\n");
+  if (is_connected_) support::say("connected\n");
 }
 
 // Whoever asks for the metrics has a look at the clocks taken as well.
@@ -277,7 +278,7 @@ void NodeRun::poll() {
   const bool over =
       options_.stop->load() || !failure_.empty() || (options_.seconds > 0 && used.count() >= options_.seconds);
   if (!over) return next_poll_.set(std::chrono::steady_clock::now() + kPoll);
-  if (options_.status && metrics_) say("status {}\n", status_line(metrics_(), operations_, requests_));
+  if (options_.status && metrics_) support::say("status {}\n", status_line(metrics_(), operations_, requests_));
   log_.write(tcp::EventLevel::kInfo, "stopping", nlohmann::ordered_json::object());
   if (http_) http_->stop();
   stop_(kGrace, [this] { io_->stop(); });
@@ -290,17 +291,18 @@ int NodeRun::finish(const tcp::NodeMetrics& metrics) {
   for (const auto& [latency, times] : clock_.latencies()) latencies.insert(latencies.end(), times, latency);
   nlohmann::json result{{"id", options_.id}, {"metrics", to_json(metrics)}, {"latencies_us", latencies}};
   if (!failure_.empty()) result["failure"] = failure_;
-  write_text(options_.folder / fmt::format("node-{}.result", options_.id), faults::write_json(result) + "\n");
+  experiment::write_text(options_.folder / fmt::format("node-{}.result", options_.id),
+                         support::write_json(result) + "\n");
   VerbResult summary;
   summary.verb = "node";
   summary.file = options_.cluster.string();
   summary.seed = options_.seed;
   summary.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count();
   for (const auto& [name, value] : result["metrics"].items()) summary.metrics[name] = value.get<double>();
-  store(summary, options_.folder, options_.json);
-  if (failure_.empty()) return kExitHolds;
+  experiment::store(summary, options_.folder, options_.json);
+  if (failure_.empty()) return experiment::kExitHolds;
   fmt::print(stderr, "parley: node {}: {}\n", options_.id, failure_);
-  return kExitUnusable;
+  return experiment::kExitUnusable;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -26,7 +26,7 @@ namespace parley::tcp {
 class HttpServer;
 }
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Of process `id`, which is in the group that `options` begin.
 NodeFiles files_of_node(const NodeOptions& options, std::uint32_t id);
@@ -100,4 +100,4 @@ class NodeRun {
   bool is_connected_ = false;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

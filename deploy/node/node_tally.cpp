@@ -13,7 +13,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 constexpr std::size_t kCountersWidth = 1024;  // fixed, so that the line can be rewritten in place
@@ -48,7 +48,7 @@ void read_lettered_line(const std::string& line, ClusterTally& all) try {
 
 }  // namespace
 
-TallyFile::TallyFile(const std::filesystem::path& folder, std::uint32_t id)
+deploy::TallyFile(const std::filesystem::path& folder, std::uint32_t id)
     : file_(::open(tally_path(folder, id).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)),
       counters_at_(file_.size().value_or(0)),
       end_(counters_at_ + kCountersWidth) {
@@ -79,7 +79,7 @@ void TallyFile::add(const faults::ActsByStrategy& acts) {
 void TallyFile::add(const world::FailedStep& failed) {
   world::Trace header;
   header.failure = failed;
-  add_line("f " + faults::write_json(world::header_to_json(header)));
+  add_line("f " + support::write_json(world::header_to_json(header)));
 }
 
 void TallyFile::add_applied(ProcessId server, std::uint64_t index, std::uint32_t digest) {
@@ -119,4 +119,4 @@ ClusterTally read_tallies(const std::filesystem::path& folder, std::uint32_t pro
   return all;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

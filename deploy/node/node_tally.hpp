@@ -16,7 +16,7 @@
 #include "net/world/trace.hpp"
 #include "protocols/core/problems/operations.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 struct TimedMark {
   std::uint64_t micros = 0;  // from tick 0
@@ -73,4 +73,4 @@ struct ClusterTally {
 };
 ClusterTally read_tallies(const std::filesystem::path& folder, std::uint32_t processes);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

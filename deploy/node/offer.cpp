@@ -9,7 +9,7 @@
 #include "protocols/core/problems/operations.hpp"
 #include "protocols/core/reflect/access.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 bool is_request_type(const reflect::Type& type) {
@@ -63,7 +63,7 @@ Offer read_offer(const std::string& text) {
   return offer;
 }
 
-RequestArrivals::RequestArrivals(Offer offer) : offer_(std::move(offer)), rng_(Rng::stream(offer_.seed, 3)) {
+deploy::RequestArrivals(Offer offer) : offer_(std::move(offer)), rng_(Rng::stream(offer_.seed, 3)) {
   draw(0);
 }
 
@@ -158,4 +158,4 @@ std::vector<EndedRequest> OpenRequests::observe(const Erased::Output& output) {
   return ended;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -16,7 +16,7 @@
 
 #include "protocols/core/erased.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Set for the nodes of a run with such a load, to the text of its Offer.
 inline constexpr const char* kOfferVariable = "PARLEY_OFFER";
@@ -103,4 +103,4 @@ class OpenRequests {
   std::multimap<std::uint64_t, std::uint64_t> begun_;  // by the id of their operation
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -4,7 +4,7 @@
 
 #include "protocols/core/node_signals.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 // 0 if the protocol has none of that name.
@@ -48,4 +48,4 @@ void Parting::look() {
   alarm_.set(tcp::Clock::now() + kPause);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

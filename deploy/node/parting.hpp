@@ -3,7 +3,7 @@
 
 #include "deploy/node/node_group.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 class Parting {
  public:
@@ -24,4 +24,4 @@ class Parting {
   bool has_told_clients_ = false;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -4,7 +4,7 @@
 
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 std::vector<std::uint32_t> process_groups(const Experiment& experiment) {
   const auto deploy = experiment.document.find("deploy");
@@ -30,4 +30,4 @@ void raise_open_file_limit() {
   setrlimit(RLIMIT_NOFILE, &limit);  // on failure, the file that cannot be opened is reported
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -4,10 +4,10 @@
 
 #include "deploy/node/tick_zero.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
-RequestTaker::RequestTaker(NodeRun& run, std::filesystem::path cluster_file, const ErasedConfig& config, ProcessId self,
-                           const Offer& offer)
+deploy::RequestTaker(NodeRun& run, std::filesystem::path cluster_file, const ErasedConfig& config, ProcessId self,
+                     const Offer& offer)
     : run_(run),
       cluster_file_(std::move(cluster_file)),
       table_(config.table()),
@@ -48,4 +48,4 @@ void RequestTaker::observe(const Erased::Output& output) {
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -6,7 +6,7 @@
 #include "deploy/node/node_run.hpp"
 #include "deploy/node/offer.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 class RequestTaker {
  public:
@@ -35,4 +35,4 @@ class RequestTaker {
   std::optional<tcp::TimePoint> tick_zero_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -7,18 +7,18 @@
 #include "deploy/node/node.hpp"
 #include "net/store/node_session.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 template <Process P>
 std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const Experiment& experiment,
                                              const NodeOptions& options, store::Session::Callbacks callbacks) {
   if constexpr (ErasedProcess<P> || store::HasSessions<P>) {
-    const faults::MixedConfig<P> config = mixed_config<P>(experiment);
+    const faults::MixedConfig<P> config = modules::mixed_config<P>(experiment);
     std::shared_ptr<const tcp::Cluster> read = options.shared_cluster;
     if (!read) read = std::make_shared<tcp::Cluster>(tcp::read_cluster(options.cluster.string()));
     const tcp::Cluster& cluster = *read;
     if constexpr (ErasedProcess<P>) {
-      loaded_module(experiment.protocol).check_sessions(config.honest, cluster.file);
+      modules::loaded_module(experiment.protocol).check_sessions(config.honest, cluster.file);
     } else {
       store::check_sessions(config.honest, cluster.file);
     }
@@ -32,4 +32,4 @@ std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const 
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

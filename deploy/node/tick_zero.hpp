@@ -7,7 +7,7 @@
 #include <fstream>
 #include <optional>
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // The milliseconds from tick 0 to the first step of a node; negative if it does not wait.
 inline constexpr const char* kFirstStepVariable = "PARLEY_FIRST_STEP_MS";
@@ -23,4 +23,4 @@ inline std::optional<std::chrono::steady_clock::time_point> read_tick_zero(const
   return std::chrono::steady_clock::time_point(std::chrono::microseconds(micros));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -19,22 +19,22 @@ namespace {
 
 std::uint64_t embedded_t(const tcp::Cluster& cluster) {
   const nlohmann::json t = cluster.parameters.value("t", nlohmann::json(0));
-  return faults::Place(t, cluster.file, "/parameters/t").whole(0, UINT32_MAX);
+  return support::Place(t, cluster.file, "/parameters/t").whole(0, UINT32_MAX);
 }
 
 // As a trace names it.
-nlohmann::json embedded_experiment(const cli::ProtocolModule& protocol, const tcp::Cluster& cluster) {
+nlohmann::json embedded_experiment(const modules::ProtocolModule& protocol, const tcp::Cluster& cluster) {
   nlohmann::json document{{"protocol", cluster.protocol}, {"n", cluster.node_count}};
   document["t"] = embedded_t(cluster);
   document["parameters"] = cluster.parameters;
   document["parameters"].erase("t");
-  cli::guard_folders(protocol, document["n"], document["t"], document["parameters"]);
+  deploy::guard_folders(protocol, document["n"], document["t"], document["parameters"]);
   if (cluster.beyond_resilience) document["beyond_resilience"] = true;
   document["deploy"] = {{"tick_ms", cluster.tick.count()}, {"embedded", true}};
   return document;
 }
 
-ErasedConfig embedded_config(const cli::ProtocolModule& protocol, const tcp::Cluster& cluster) {
+ErasedConfig embedded_config(const modules::ProtocolModule& protocol, const tcp::Cluster& cluster) {
   const std::string name(protocol.table->facts.name);
   if (cluster.protocol != name) throw InputError(cluster.file, "/protocol", "expected " + name);
   for (const auto& [member, is_given] :
@@ -42,8 +42,9 @@ ErasedConfig embedded_config(const cli::ProtocolModule& protocol, const tcp::Clu
         std::pair{"/network", !cluster.network.is_null()}, std::pair{"/groups", cluster.has_groups()}})
     if (is_given) throw InputError(cluster.file, member, "only `parley node` supports this member");
   const nlohmann::json document = embedded_experiment(protocol, cluster);
-  const auto read = [&](const cli::ParameterType& type, void* config) {
-    cli::parameters_detail::read_object({document["parameters"], cluster.file, "/parameters"}, type, config, true);
+  const auto read = [&](const experiment::ParameterType& type, void* config) {
+    experiment::parameters_detail::read_object({document["parameters"], cluster.file, "/parameters"}, type, config,
+                                               true);
   };
   ErasedConfig config = protocol.configure({document["n"], document["t"], Topology(), read});
   if (const auto problem = Erased::validate(config);
@@ -97,7 +98,7 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
         options_(std::move(options)) {}
 
   // Another thread may run the strand as soon as the node has started.
-  void open(const cli::ProtocolModule& protocol) {
+  void open(const modules::ProtocolModule& protocol) {
     if (options_.cluster.empty() || options_.key.empty())
       throw InputError("NodeOptions", "", "expected the files `cluster` and `key`");
     if (options_.storage && !options_.folder.empty())
@@ -125,12 +126,13 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
     callbacks.on_failure = [this](const std::string&) {
       post([](Core& core) { core.end(make_error_code(boost::system::errc::io_error)); });
     };
-    const auto start = std::make_shared<cli::StartUp>(cluster, self.value, protocol.table->facts, own.experiment,
-                                                      cli::NodeFiles{options_.key, options_.folder, {options_.trace}});
-    cli::StartUp::attach(start, callbacks, [](const Erased::Timer& timer) { return to_text(timer); });
-    const std::string confirmation = cli::confirmation_in(options_.folder);
-    watch_.emplace(cluster, self.value, cli::unsafe_settings(cluster, &config),
-                   confirmation.empty() ? "" : cli::shell_line({"touch", std::filesystem::absolute(confirmation)}));
+    const auto start =
+        std::make_shared<deploy::StartUp>(cluster, self.value, protocol.table->facts, own.experiment,
+                                          deploy::NodeFiles{options_.key, options_.folder, {options_.trace}});
+    deploy::StartUp::attach(start, callbacks, [](const Erased::Timer& timer) { return to_text(timer); });
+    const std::string confirmation = deploy::confirmation_in(options_.folder);
+    watch_.emplace(cluster, self.value, deploy::unsafe_settings(cluster, &config),
+                   confirmation.empty() ? "" : cluster::shell_line({"touch", std::filesystem::absolute(confirmation)}));
     node_.emplace(tcp::EventLoop(strand_), std::move(config), cluster, identity, self.value, std::move(own),
                   std::move(callbacks));
     node_->listen();
@@ -223,7 +225,7 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
   }
 
   void look() {
-    next_look_->set(tcp::Clock::now() + cli::NodeWatch::kPause);
+    next_look_->set(tcp::Clock::now() + deploy::NodeWatch::kPause);
     for (const tcp::NodeEvent& event : watch_->look(node_->metrics())) tell(event);
   }
 
@@ -286,7 +288,7 @@ class EmbeddedNode::Core : public std::enable_shared_from_this<Core> {
   boost::system::error_code ending_;
   bool is_stopping_ = false;
   bool will_serve_ = false;
-  std::optional<cli::NodeWatch> watch_;
+  std::optional<deploy::NodeWatch> watch_;
   std::optional<tcp::Alarm> next_look_;
   std::optional<tcp::Node<Erased>> node_;  // none once it has ended
 };
@@ -295,7 +297,7 @@ template <int kBoostVersion>
 void ParleyWasBuiltWithAnotherBoostThan<kBoostVersion>::check() {}
 template struct ParleyWasBuiltWithAnotherBoostThan<BOOST_VERSION>;
 
-EmbeddedNode::EmbeddedNode(const boost::asio::any_io_executor& executor, const cli::ProtocolModule& protocol,
+EmbeddedNode::EmbeddedNode(const boost::asio::any_io_executor& executor, const modules::ProtocolModule& protocol,
                            NodeOptions options)
     : core_(std::make_shared<Core>(executor, std::move(options))) {
   core_->open(protocol);

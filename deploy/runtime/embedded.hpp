@@ -68,7 +68,8 @@ class Operation {
 // Thread-safe: each call but the constructor and the destructor only posts to the strand.
 class EmbeddedNode {
  public:
-  EmbeddedNode(const boost::asio::any_io_executor& executor, const cli::ProtocolModule& protocol, NodeOptions options);
+  EmbeddedNode(const boost::asio::any_io_executor& executor, const modules::ProtocolModule& protocol,
+               NodeOptions options);
   ~EmbeddedNode();
   EmbeddedNode(const EmbeddedNode&) = delete;
   EmbeddedNode& operator=(const EmbeddedNode&) = delete;

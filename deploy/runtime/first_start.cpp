@@ -16,7 +16,7 @@
 #include "net/tcp/noise_primitives.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 constexpr std::string_view kUnusedMark = ".unused";
@@ -139,8 +139,8 @@ void confirm_first_start(const std::filesystem::path& folder, std::uint32_t serv
     throw EnvironmentError("cannot write " + file.string() + ": check that its folder is writable and has room");
 }
 
-FirstStart::FirstStart(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key,
-                       const std::filesystem::path& log_folder)
+deploy::FirstStart(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key,
+                   const std::filesystem::path& log_folder)
     : usual_key_(usual_key(cluster, id)),
       own_key_(weakly_canonical(key)),
       confirmation_(confirmation_in(log_folder)),
@@ -163,4 +163,4 @@ bool FirstStart::is_confirmed() {
   return is_confirmed_;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

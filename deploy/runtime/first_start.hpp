@@ -9,7 +9,7 @@
 
 #include "net/tcp/cluster.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Leaves a mark beside a key that was just generated, unless a process has started from that folder. A copy of the
 // mark is void, as the original may have been used.
@@ -43,4 +43,4 @@ class FirstStart {
   bool has_unused_key_ = false;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

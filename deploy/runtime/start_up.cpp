@@ -7,7 +7,7 @@
 #include "protocols/core/copied_log.hpp"
 #include "protocols/core/node_signals.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 constexpr std::string_view kGuardFolders = "guard_folders";
@@ -25,8 +25,9 @@ void require_log(const NodeFiles& files, const tcp::VerifyKey& key, bool is_frag
 
 }  // namespace
 
-void guard_folders(const ProtocolModule& protocol, std::uint32_t n, std::uint64_t t, nlohmann::json& parameters) {
-  const auto guard = [&](const ParameterType& type, void*) {
+void guard_folders(const modules::ProtocolModule& protocol, std::uint32_t n, std::uint64_t t,
+                   nlohmann::json& parameters) {
+  const auto guard = [&](const experiment::ParameterType& type, void*) {
     if (std::ranges::contains(type.names, kGuardFolders)) parameters.emplace(kGuardFolders, true);
   };
   protocol.configure({n, t, Topology(), guard});
@@ -53,8 +54,8 @@ std::vector<std::string> unsafe_settings(const tcp::Cluster& cluster, const Eras
   return settings;
 }
 
-StartUp::StartUp(const tcp::Cluster& cluster, std::uint32_t id, const ProtocolFacts& facts,
-                 const nlohmann::json& experiment, const NodeFiles& files)
+deploy::StartUp(const tcp::Cluster& cluster, std::uint32_t id, const ProtocolFacts& facts,
+                const nlohmann::json& experiment, const NodeFiles& files)
     : first_start_(cluster, id, files.key, files.log_folder) {
   const nlohmann::json parameters = experiment.value("parameters", nlohmann::json::object());
   const bool is_server = id < cluster.node_count;
@@ -80,8 +81,8 @@ bool StartUp::may_fire(std::string_view timer) {
   return !timer.starts_with(kFirstStartTimer) || first_start_.is_confirmed();
 }
 
-NodeWatch::NodeWatch(const tcp::Cluster& cluster, std::uint32_t id, std::vector<std::string> unsafe_settings,
-                     std::string founding_command)
+deploy::NodeWatch(const tcp::Cluster& cluster, std::uint32_t id, std::vector<std::string> unsafe_settings,
+                  std::string founding_command)
     : id_(id), addresses_(cluster.addresses), founding_command_(std::move(founding_command)) {
   const std::string address = id < cluster.node_count ? tcp::to_text(cluster.addresses[id]) : "a client";
   opening_.push_back({tcp::EventLevel::kInfo,
@@ -122,4 +123,4 @@ std::vector<tcp::NodeEvent> NodeWatch::look(tcp::NodeMetrics now) {
   return events;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -14,11 +14,12 @@
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/node_events.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // For a process whose empty folder may be a lost one. A protocol learns that through its parameter guard_folders, which
 // this sets in `parameters` if the protocol has it and they do not.
-void guard_folders(const ProtocolModule& protocol, std::uint32_t n, std::uint64_t t, nlohmann::json& parameters);
+void guard_folders(const modules::ProtocolModule& protocol, std::uint32_t n, std::uint64_t t,
+                   nlohmann::json& parameters);
 
 // Each setting that voids the protocol's guarantees, as "name=value". Null: the protocol is not at hand.
 std::vector<std::string> unsafe_settings(const tcp::Cluster& cluster, const ErasedConfig* config);
@@ -83,4 +84,4 @@ class NodeWatch {
   tcp::NodeMetrics seen_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -4,7 +4,7 @@
 
 #include "deploy/simulated/loaded_simulation.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // A closed loop keeps nodes busy, so they verify in batches and never sleep. CPU time takes `slowdown` times as long.
@@ -29,7 +29,7 @@ Experiment with_costs(Experiment store, const Costs& costs, bool is_busy, double
 SimulatedLoad simulate_cluster(const Experiment& store, const Costs& costs, double rate, std::uint64_t seed,
                                const std::atomic<bool>& stop) {
   constexpr int kMostRounds = 4;
-  LoadSection load = read_load(store.place());
+  experiment::LoadSection load = experiment::read_load(store.place());
   load.rate = rate;
   load.warm_up = load.seconds = 0;  // a fit takes dozens of runs, so each is only as long as its slowest requests need
   LoadedRun run;
@@ -44,4 +44,4 @@ SimulatedLoad simulate_cluster(const Experiment& store, const Costs& costs, doub
   return {stop || found.unanswered > 0 ? Performance() : reached, found.to, run.judged, run.run.tested, run.run.broken};
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -7,7 +7,7 @@
 #include "experiment/experiment.hpp"
 #include "protocols/core/property.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // All 0 if the store stalled.
 struct Performance {
@@ -34,4 +34,4 @@ inline Performance simulate_load(const Experiment& store, const Costs& costs, do
   return simulate_cluster(store, costs, rate, 1, stop).performance;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

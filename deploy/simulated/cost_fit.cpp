@@ -6,7 +6,7 @@
 
 #include "support/function_ref.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 // Logarithms of the two factors, or of the ratios by which the peak and the light load are missed.
@@ -110,4 +110,4 @@ CostFit fit_costs(const Experiment& store, const Costs& timed, const Performance
   return best;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

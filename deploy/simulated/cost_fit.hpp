@@ -3,7 +3,7 @@
 
 #include "deploy/simulated/cluster_model.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct CostFit {
   Costs costs;
@@ -18,4 +18,4 @@ struct CostFit {
 CostFit fit_costs(const Experiment& store, const Costs& timed, const Performance& peak, const Performance& light,
                   const std::atomic<bool>& stop);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

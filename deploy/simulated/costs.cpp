@@ -16,7 +16,7 @@
 #include "support/error.hpp"
 #include "support/function_ref.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 constexpr std::size_t kSamples = 200;
@@ -117,4 +117,4 @@ Costs measure_costs(const std::filesystem::path& folder) {
   return costs;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // A node verifies the signatures of one turn together.
 struct BatchCost {
@@ -37,4 +37,4 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Costs, sign, verify_server, verify_client, pa
 // Times signatures, packets and syncs on this host, with files in `folder`. Throws if the system refuses either.
 Costs measure_costs(const std::filesystem::path& folder);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -5,7 +5,7 @@
 #include <numeric>
 #include <vector>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 std::span<const double> section_of(std::span<const double> all, std::size_t index, std::size_t count) {
@@ -59,4 +59,4 @@ bool shows_growing_queue(std::span<const double> latencies, double gap) {
   return std::min({quarter(1) - quarter(0), quarter(2) - quarter(1), quarter(3) - quarter(2)}) > by_chance;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -3,7 +3,7 @@
 
 #include <span>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct LatencySummary {
   double mean = 0;
@@ -20,4 +20,4 @@ double relative_uncertainty(std::span<const double> latencies);
 // Whether they show a queue that keeps growing, if requests arrive `gap` apart on average.
 bool shows_growing_queue(std::span<const double> latencies, double gap);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

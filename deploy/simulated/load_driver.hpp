@@ -11,7 +11,7 @@
 #include "verbs/core/kill_outputs.hpp"
 #include "verbs/replay/before_crashes.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 using LoadedStore = faults::Mixed<Erased>;
 
@@ -28,7 +28,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
         armed_kills_(store.deploy.kills),
         is_durable_(config.honest.table().facts.has_durable),
         trusted_(options.correct),
-        heard_until_restart_(hears_until_restart(config.honest.table().facts) ? options.correct : ProcessSet()) {
+        heard_until_restart_(verbs::hears_until_restart(config.honest.table().facts) ? options.correct : ProcessSet()) {
     for (const faults::CrashFault& crash : config.plan.crashes)
       if (!is_durable_ || !crash.restart_at_tick) trusted_.erase(crash.process);
     config.plan.churned.for_each([this](ProcessId process) { trusted_.erase(process); });
@@ -57,7 +57,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
     if (is_measured()) result.figures = figures();
     result.is_given_up = !is_measured() && simulation_.steps() > most_steps_;
     result.judged.bits = ~(simulation_.monitor().unpromised() | simulation_.monitor().untestable()).bits;
-    for (const Kill& kill : armed_kills_) result.missed_kills.push_back(kill.on_output);
+    for (const experiment::Kill& kill : armed_kills_) result.missed_kills.push_back(kill.on_output);
     for (const auto& [time, plan] : planned_)
       if (plan.first.kind == sim::Agenda::Kind::kCrash) result.missed_kills.push_back(plan.second);
     result.has_missed_restart = !planned_.empty() && result.missed_kills.empty();
@@ -166,7 +166,8 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   void plan_kill(ProcessId server, const LoadedStore::Output& output, double time) {
     if (armed_kills_.empty() || is_planned(server, sim::Agenda::Kind::kCrash)) return;
     const std::string text = to_text(output);
-    const auto kill = std::ranges::find_if(armed_kills_, [&](const Kill& one) { return waits_for(one, text); });
+    const auto kill =
+        std::ranges::find_if(armed_kills_, [&](const experiment::Kill& one) { return verbs::waits_for(one, text); });
     if (kill == armed_kills_.end()) return;
     const auto plan = [&](std::uint64_t after_ms, sim::Agenda::Kind kind) {
       planned_.insert({time + 1e6 * static_cast<double>(after_ms), {{0, server, kind}, kill->on_output}});
@@ -192,7 +193,7 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   std::uint64_t most_steps_;
   std::uint64_t ends_before_;
   double nanos_per_part_;  // a tick has as many parts as a millisecond has nanoseconds
-  std::vector<Kill> armed_kills_;
+  std::vector<experiment::Kill> armed_kills_;
   std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
   bool is_durable_;
   ProcessSet trusted_;  // the monitor expects them never to crash, so the run ends if one does
@@ -212,4 +213,4 @@ class LoadDriver : public sim::Driver<LoadedStore> {
   std::vector<Spent> spent_before_;
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

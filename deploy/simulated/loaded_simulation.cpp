@@ -15,7 +15,7 @@
 #include "verbs/replay/before_crashes.hpp"
 #include "verbs/simulate/runs.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 constexpr double kNever = std::numeric_limits<double>::infinity();
@@ -217,9 +217,9 @@ PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan
   for (std::size_t at = 0; at < facts.properties.size(); ++at) {
     const PropertyKind kind = facts.properties[at].kind;
     const bool is_judged = facts.invariants().contains(at)
-                               ? !plan.repeats_real_run && (plan.offer || !samples_invariants(experiment))
+                               ? !plan.repeats_real_run && (plan.offer || !verbs::samples_invariants(experiment))
                                : kind == PropertyKind::kAlways || (plan.offer && kind != PropertyKind::kSometimes);
-    if (is_judged && is_wanted(experiment, facts.properties[at].name)) judged.insert(at);
+    if (is_judged && modules::is_wanted(experiment, facts.properties[at].name)) judged.insert(at);
   }
   return judged;
 }
@@ -227,7 +227,7 @@ PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan
 // The plan as the monitor is told it: the crashes that were `seen`, and the others only if it `expects_all`.
 faults::FaultPlan expected_faults(const Experiment& store, std::span<const faults::CrashFault> seen, bool expects_all) {
   faults::FaultPlan plan = store.faults;
-  const bool awaits_restarts = hears_until_restart(loaded_module(store.protocol).table->facts);
+  const bool awaits_restarts = verbs::hears_until_restart(modules::loaded_module(store.protocol).table->facts);
   std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) {
     return std::ranges::contains(seen, crash.process, &faults::CrashFault::process) ? awaits_restarts : !expects_all;
   });
@@ -245,17 +245,17 @@ faults::FaultPlan expected_faults(const Experiment& store, std::span<const fault
 LoadedRun run_expecting(faults::FaultPlan expected, const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
   faults::ActsByStrategy acts;
-  faults::MixedConfig<Erased> config = mixed_config<Erased>(store);
+  faults::MixedConfig<Erased> config = modules::mixed_config<Erased>(store);
   config.acts = &acts;
   config.set_plan(std::move(expected));
   const ProtocolFacts& facts = config.honest.table().facts;
-  sim::Options options = environment_of(store);
+  sim::Options options = verbs::environment_of(store);
   options.seed = seed;
   options.stop = &stop;
   options.max_ticks = sim::kNoLimit;
   options.correct = LoadedStore::correct(config);
   options.judged = judged_under_load(store, plan, facts);
-  options.inspections = inspections_of(store, process_count(config), true);
+  options.inspections = verbs::inspections_of(store, process_count(config), true);
   if (!options.processing) options.processing.emplace();
   if (!store.document.contains(nlohmann::json::json_pointer("/processing/verify_once")))
     options.processing->verify_once = true;
@@ -263,7 +263,7 @@ LoadedRun run_expecting(faults::FaultPlan expected, const Experiment& store, con
                                 : StoreDriver(store, config, options, plan).run();
   result.run.acts = std::move(acts);
   result.judged.bits = (result.judged | result.run.broken).bits & options.judged.bits;
-  if (samples_invariants(store)) result.sampled = facts.invariants();
+  if (verbs::samples_invariants(store)) result.sampled = facts.invariants();
   return result;
 }
 
@@ -275,13 +275,13 @@ bool has_settling(std::span<const PropertyInfo> properties, PropertySet some) {
   return false;
 }
 
-LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
+LoadedRun run_under_load(const Experiment& store, const experiment::LoadSection& load, std::uint64_t seed,
                          const std::atomic<bool>& stop, double tolerance) {
   return run_load_plan(store, {load, has_timed_faults(store), tolerance}, seed, stop);
 }
 
 bool has_durable_churn(const Experiment& experiment) {
-  return experiment.churn && experiment.churn->downtime && find_protocol(experiment).has_durable;
+  return experiment.churn && experiment.churn->downtime && verbs::find_protocol(experiment).has_durable;
 }
 
 // A monitor may ignore a process that crashes (verbs/replay/before_crashes.hpp). So the run first trusts
@@ -290,13 +290,13 @@ bool has_durable_churn(const Experiment& experiment) {
 LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop) {
   const bool judges_until_crashes = !plan.repeats_real_run;
-  const std::span<const PropertyInfo> properties = find_protocol(store).properties;
+  const std::span<const PropertyInfo> properties = verbs::find_protocol(store).properties;
   PropertySet tested_earlier;  // of safety, by processes that were still correct
   LoadPlan pass = plan;
   for (std::vector<faults::CrashFault> seen;;) {
     ProcessSet crashed;
     for (const faults::CrashFault& crash : seen) crashed.insert(crash.process);
-    const bool expects_all = !judges_until_crashes || crashed.size() >= kJudgedCrashes;
+    const bool expects_all = !judges_until_crashes || crashed.size() >= verbs::kJudgedCrashes;
     const faults::FaultPlan expected = expected_faults(store, seen, expects_all);
     LoadedRun result = run_expecting(expected, store, pass, seed, stop);
     pass.lasts_until = result.ended_at;
@@ -322,4 +322,4 @@ LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint
   }
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -7,7 +7,7 @@
 #include "deploy/simulated/simulated_clients.hpp"
 #include "net/sim/run_result.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct LoadedRun {
   LoadFigures figures = {};
@@ -38,10 +38,10 @@ bool has_settling(std::span<const PropertyInfo> properties, PropertySet some);
 bool has_durable_churn(const Experiment& experiment);
 
 // The same arguments give the same result. REQUIRES: `store` is the experiment of a store, and no client is faulty.
-LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
+LoadedRun run_under_load(const Experiment& store, const experiment::LoadSection& load, std::uint64_t seed,
                          const std::atomic<bool>& stop, double tolerance = LoadPlan().tolerance);
 // The same for any plan. With an offer, the protocol takes offered requests.
 LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint64_t seed,
                         const std::atomic<bool>& stop);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

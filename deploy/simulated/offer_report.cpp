@@ -5,7 +5,7 @@
 #include <map>
 #include <unordered_map>
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 OfferReport report_offer(const Offer& offer, double warm_up, std::span<const TimedRequest> ends) {
   OfferReport all;
@@ -67,4 +67,4 @@ void note_short_warm_up(const Offer& offer, double warm_up, VerbResult& result) 
         "raise --warm-up");
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -9,7 +9,7 @@
 #include "experiment/result.hpp"
 #include "net/store/load/load.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 // How many seconds the last requests are awaited, as those of a store are.
 inline constexpr double kOfferPatience = 10;
@@ -33,4 +33,4 @@ void add_repeated(std::uint64_t repeated, VerbResult& result);
 // Warns if the first answers come so long after the warm-up that the throughput in the result's metrics is too low.
 void note_short_warm_up(const Offer& offer, double warm_up, VerbResult& result);
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

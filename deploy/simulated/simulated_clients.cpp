@@ -8,7 +8,7 @@
 #include "protocols/consensus/register_settings.hpp"
 #include "protocols/consensus/session_fence.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 namespace {
 
 constexpr double kStallTicks = 60'000;
@@ -17,13 +17,12 @@ constexpr std::size_t kLeastRounds = 8;    // requests of one session, one after
 
 }  // namespace
 
-SimulatedClients::SimulatedClients(const Experiment& store, std::uint32_t sessions, const LoadPlan& plan,
-                                   std::uint64_t seed)
+hosts::SimulatedClients(const Experiment& store, std::uint32_t sessions, const LoadPlan& plan, std::uint64_t seed)
     : plan_(plan),
       servers_(store.n),
       patience_(kStallTicks * 1e6 * static_cast<double>(store.deploy.tick_ms)),
-      admission_(retry_seconds(store)),
-      workload_(read_mix(plan.load), seed),
+      admission_(modules::retry_seconds(store)),
+      workload_(experiment::read_mix(plan.load), seed),
       arrivals_(Rng::stream(seed, plan.repeats_real_run ? 1 : 3)),
       sessions_(sessions) {}
 
@@ -189,4 +188,4 @@ void SimulatedClients::measure(const Window& window, double now) {
   found.has_spare_capacity = (!is_open_loop() || has_backlog) && 1e9 * sessions < 2 * quickest_ * found.per_second;
 }
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

@@ -14,10 +14,10 @@
 #include "net/store/gateway/admission_limit.hpp"
 #include "net/store/load/workload.hpp"
 
-namespace parley::cli::hosts {
+namespace parley::deploy::hosts {
 
 struct LoadPlan {
-  LoadSection load;
+  experiment::LoadSection load;
   bool has_fixed_length = false;    // measures `seconds`, as a real run does; otherwise until a steady state
   double tolerance = 0.05;          // of a steady state, see relative_uncertainty()
   bool repeats_real_run = false;    // it has the arrivals of the real generator, and is given up at `max_steps`
@@ -129,4 +129,4 @@ class SimulatedClients {
   bool is_done_ = false;
 };
 
-}  // namespace parley::cli::hosts
+}  // namespace parley::deploy::hosts

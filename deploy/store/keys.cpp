@@ -17,7 +17,7 @@
 #include "support/document_file.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 using ClusterDocument = nlohmann::ordered_json;
@@ -42,7 +42,7 @@ void replace_durably(const std::string& target, const std::string& text) {
 
 void edit_process(const std::filesystem::path& file, std::uint32_t process,
                   const std::function<void(ClusterDocument&)>& edit) {
-  ClusterDocument document = ClusterDocument::parse(faults::read_file(file));
+  ClusterDocument document = ClusterDocument::parse(support::read_file(file));
   const std::size_t nodes = document.at("nodes").size();
   edit(process < nodes ? document["nodes"][process] : document["clients"][process - nodes]);
   const std::string text = document.dump(2) + "\n";
@@ -76,20 +76,20 @@ void revoke_keys(const std::filesystem::path& cluster, std::uint32_t process) {
 // Without a t, each server would get the whole secret.
 std::uint32_t deal_coin(const std::filesystem::path& cluster) {
   const tcp::Cluster read = tcp::read_cluster(cluster.string());
-  const faults::Place parameters(read.parameters, read.file, "/parameters");
+  const support::Place parameters(read.parameters, read.file, "/parameters");
   std::vector<std::uint64_t> weights;
   if (const auto stake = parameters.find("stake"))
-    for (const faults::Place& weight : stake->elements()) weights.push_back(weight.whole(1));
+    for (const support::Place& weight : stake->elements()) weights.push_back(weight.whole(1));
   const auto servers = static_cast<std::uint32_t>(read.node_count);
   if (check_weights(weights, servers))
     parameters.fail_at("stake", "expected a weight for each server, at most 2^60 in all");
   const CoinScheme scheme(weights, parameters.require("t").whole(0, weights.empty() ? INT32_MAX : kMaxTotalStake));
   if (scheme.threshold > scheme.first(servers))
     parameters.fail_at("t", "expected a bound that leaves a correct server");
-  ClusterDocument document = ClusterDocument::parse(faults::read_file(cluster));
+  ClusterDocument document = ClusterDocument::parse(support::read_file(cluster));
   document["coin"] = tcp::deal_coin(read, scheme);
   replace_durably(std::filesystem::canonical(cluster), document.dump(2) + "\n");
   return scheme.threshold;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -7,9 +7,9 @@
 #include "net/tcp/wal.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
-KnownLoss::KnownLoss(const std::filesystem::path& folder)
+deploy::KnownLoss(const std::filesystem::path& folder)
     : record_(folder / "lost-requests"), consent_(folder / tcp::kAcceptLossFile), is_accepted_(exists(consent_)) {}
 
 void KnownLoss::require_none() const {
@@ -20,7 +20,7 @@ void KnownLoss::require_none() const {
 }
 
 void KnownLoss::record(const std::string& loss) {
-  write_atomically(record_, loss + "\n", true);
+  experiment::write_atomically(record_, loss + "\n", true);
   if (!tcp::sync_parent(record_)) throw EnvironmentError("cannot sync " + record_.string());
 }
 
@@ -36,4 +36,4 @@ void KnownLoss::settle() {
   if (!tcp::sync_parent(consent_)) throw EnvironmentError("cannot sync " + consent_.parent_path().string());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

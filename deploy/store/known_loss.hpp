@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-namespace parley::cli {
+namespace parley::deploy {
 
 class KnownLoss {
  public:
@@ -28,4 +28,4 @@ class KnownLoss {
   bool is_accepted_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -23,7 +23,7 @@
 #include "verbs/command/command.hpp"
 #include "verbs/sweep/run_sweep.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 // Not UTF-8, so no key that is written through a gateway starts with it. Histories leave it out.
@@ -94,8 +94,8 @@ void keep_load_violation(const Command& command, const history::KeyOperations& k
   const history::Violation violation = history::minimize_violation(key, options);
   const std::filesystem::path path = command.out / kLoadCounterexample;
   keep_load_counterexample(command.out, history::to_json_lines(history::shortest_violating_prefix(key, options)));
-  result.files.push_back({kLoadCounterexamplePage, timeline_html(violation, result.file)});
-  result.lines.push_back(timeline_text(violation));
+  result.files.push_back({kLoadCounterexamplePage, explain::timeline_html(violation, result.file)});
+  result.lines.push_back(explain::timeline_text(violation));
   result.lines.push_back(
       fmt::format("counterexample: {}, again with parley load --judge {}", path.string(), path.string()));
 }
@@ -123,8 +123,8 @@ void judge(const Command& command, const history::KvHistory& operations, const s
 
 void keep_load_counterexample(const std::filesystem::path& out, const std::string& history) {
   const std::filesystem::path path = out / kLoadCounterexample;
-  if (has_other_text(path, history)) move_aside({path, out / kLoadCounterexamplePage});
-  write_text(path, history);
+  if (experiment::has_other_text(path, history)) experiment::move_aside({path, out / kLoadCounterexamplePage});
+  experiment::write_text(path, history);
 }
 
 void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics) {
@@ -136,8 +136,8 @@ void add_latencies(const store::Histogram& latency, std::map<std::string, double
 }
 
 store::Mix read_mix(const StoreCommand& command) {
-  return read_mix(
-      LoadSection{.mix = command.mix, .keys = command.keys, .skew = command.skew, .value_bytes = command.value_bytes});
+  return experiment::read_mix(experiment::LoadSection{
+      .mix = command.mix, .keys = command.keys, .skew = command.skew, .value_bytes = command.value_bytes});
 }
 
 store::LoadOptions load_options(const Command& command, const StoreCluster& cluster, std::size_t sessions) {
@@ -190,7 +190,7 @@ nlohmann::json describe_load(const store::LoadReport& report, double begin, doub
 
 VerbResult judge_recorded_load(const Command& command, const std::optional<history::HistoryFile>& file,
                                const std::atomic<bool>& stop) {
-  VerbResult result = empty_result(command.verb, command.own<StoreCommand>().judge);
+  VerbResult result = verbs::empty_result(command.verb, command.own<StoreCommand>().judge);
   if (file) {
     result.metrics["operations"] = static_cast<double>(file->operations.size());
     if (file->other_lines > 0) result.metrics["ignored_lines"] = static_cast<double>(file->other_lines);
@@ -223,9 +223,9 @@ MeasuredLoad load_running_store(const Command& command, const std::atomic<bool>&
   cluster.report_unreachable(result);
   result.details["operations"] = describe_load(report, 0, command.own<StoreCommand>().warm_up);
   report_stall(result.details["operations"], cluster.experiment(), {}, result);
-  add_scope({{}, {}, {{"replicas", "only the answers to this run's requests; the replicas were not compared"}}},
-            result);
+  experiment::add_scope(
+      {{}, {}, {{"replicas", "only the answers to this run's requests; the replicas were not compared"}}}, result);
   return {std::move(result), std::move(report)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -8,7 +8,7 @@
 #include "deploy/store/store_command.hpp"
 #include "net/store/load/load.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 inline constexpr const char* kLoadCounterexample = "load-counterexample.history.jsonl";
 inline constexpr const char* kLoadCounterexamplePage = "load-counterexample.html";
@@ -49,4 +49,4 @@ nlohmann::json describe_load(const store::LoadReport& report, double begin, doub
 // Sets latency_ms_p50 and the like.
 void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -6,7 +6,7 @@
 
 #include "protocols/core/codec.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 // Long enough for a restarted server to reconnect.
@@ -15,7 +15,7 @@ constexpr std::chrono::milliseconds kHealthPoll{100};
 
 }  // namespace
 
-MemberRequests::MemberRequests(StoreCluster& store, std::optional<raft::MemberChange> change)
+deploy::MemberRequests(StoreCluster& store, std::optional<raft::MemberChange> change)
     : store_(store), change_(change), pause_(store.io()) {
   ask_for_report();
 }
@@ -97,4 +97,4 @@ std::string MemberRequests::missing_quorum(const raft::MemberChange& change) con
       voters - unhealthy.size(), voters, fmt::join(unhealthy, " or "));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

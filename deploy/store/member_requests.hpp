@@ -9,7 +9,7 @@
 #include "deploy/store/store_cluster.hpp"
 #include "protocols/consensus/raft/member_registers.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Ends the store's run when it is done or has a refusal.
 class MemberRequests {
@@ -43,4 +43,4 @@ class MemberRequests {
   std::string refusal_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -5,12 +5,12 @@
 #include "deploy/cluster/run_cluster.hpp"
 #include "modules/parameters_in_effect.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 Experiment with_equal_batches(Experiment store) {
   constexpr std::uint64_t kMostRequests = 256;
   constexpr std::uint64_t kBatchesUnderWay = 4;
-  const nlohmann::json known = parameters_in_effect(store);
+  const nlohmann::json known = modules::parameters_in_effect(store);
   const char* const name = known.contains("batch_requests") ? "batch_requests" : "block_requests";
   if (!known.contains(name) || store.parameters().has(name)) return store;
   nlohmann::json& parameters = store.document["parameters"];
@@ -23,7 +23,7 @@ Experiment with_equal_batches(Experiment store) {
 
 std::optional<BatchLimit> binding_batch_limit(const Experiment& store) {
   if (!is_store(store)) return std::nullopt;
-  const nlohmann::json known = parameters_in_effect(store);
+  const nlohmann::json known = modules::parameters_in_effect(store);
   for (const char* name : {"batch_requests", "block_requests", "window", "max_batch"}) {
     if (!known.contains(name) || !known[name].is_number()) continue;
     if (known[name] == 0 || known[name] >= known.at("clients")) break;
@@ -32,4 +32,4 @@ std::optional<BatchLimit> binding_batch_limit(const Experiment& store) {
   return std::nullopt;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

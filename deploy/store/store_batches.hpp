@@ -7,7 +7,7 @@
 
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Gives a protocol with `block_requests` or `batch_requests` the common limit, unless the experiment states one. The
 // protocols' own defaults cannot change: stored logs and traces depend on them.
@@ -21,4 +21,4 @@ struct BatchLimit {
 // None if a batch has room for a request of each session.
 std::optional<BatchLimit> binding_batch_limit(const Experiment& store);
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

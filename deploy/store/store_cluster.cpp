@@ -25,7 +25,7 @@
 #include "support/streams.hpp"
 #include "verbs/command/experiment_of_command.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 namespace {
 
 // Parameters by which clients wait to be asked, for an experiment whose own clients ask by themselves.
@@ -50,7 +50,7 @@ Experiment as_store(const Experiment& plain, const StoreCommand& command, const 
     load->fail_at("processes", "expected none: a store takes its requests through sessions");
   std::vector<std::string> settings = store_settings(plain.document, command);
   settings.insert(settings.end(), overrides.begin(), overrides.end());
-  return parse_experiment_text(plain.document.dump(), plain.file, settings);
+  return experiment::parse_experiment_text(plain.document.dump(), plain.file, settings);
 }
 
 // A traced session has files and a thread of its own.
@@ -68,17 +68,17 @@ StoreCommand with_enough_sessions(const Experiment& plain, StoreCommand command)
 
 double settling_seconds(const Experiment& store) {
   constexpr double kMost = 2;
-  return std::min(retry_seconds(store), kMost);
+  return std::min(modules::retry_seconds(store), kMost);
 }
 
-MemoryFolder::MemoryFolder() {
+deploy::MemoryFolder() {
   const std::filesystem::path memory = "/dev/shm";
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(memory, error)) {
     std::error_code ignored;
-    if (is_left_behind(entry.path())) std::filesystem::remove_all(entry.path(), ignored);
+    if (support::is_left_behind(entry.path())) std::filesystem::remove_all(entry.path(), ignored);
   }
-  const std::filesystem::path own = memory / fmt::format("{}{}", kOwnedName, getpid());
+  const std::filesystem::path own = memory / fmt::format("{}{}", support::kOwnedName, getpid());
   if (!std::filesystem::create_directory(own, error)) return;
   lock_.emplace(own, own.string() + " is in use");
   path_ = own;
@@ -89,7 +89,7 @@ MemoryFolder::~MemoryFolder() {
   if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
 }
 
-StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient)
+deploy::StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient)
     : stop_(stop),
       is_gateway_(!command.own<GatewayCommand>().http.empty() || !command.own<GatewayCommand>().lines.empty()),
       traces_(command.own<StoreCommand>().traces),
@@ -115,13 +115,12 @@ void StoreCluster::use_cluster(const Command& command) {
   seed_ = command.seed.value_or(0);
   folder_ = command.out;
   std::filesystem::create_directories(folder_);
-  if (!find_protocol(*experiment_).has_sessions)
+  if (!verbs::find_protocol(*experiment_).has_sessions)
     throw InputError(cluster_.file, "/protocol", "expected a replicated store, such as raft or pbft");
 }
 
 void StoreCluster::start_cluster(const Command& command) {
-  experiment_ = as_store(experiment_of(command), command.own<StoreCommand>(), command.settings);
-  const ProtocolEntry& entry = find_protocol(*experiment_);
+  experiment_ = as_store(verbs::experiment_of(command), command.own<StoreCommand>(), command.settings);
   folder_ = command.out / command.verb;
   const bool reopens = is_gateway_ && holds_store(folder_);
   if (reopens) {
@@ -129,11 +128,11 @@ void StoreCluster::start_cluster(const Command& command) {
       throw InputError(folder_.string(), "",
                        "it holds a store, but --traces checks a run from its beginning; choose another folder (--out)");
     nlohmann::json document = experiment_->document;  // since the last time, folders may have been lost or restored
-    guard_folders(loaded_module(entry.name), experiment_->n, experiment_->t, document["parameters"]);
-    experiment_ = parse_experiment(std::move(document), experiment_->file);
+    guard_folders(modules::loaded_module(entry.name), experiment_->n, experiment_->t, document["parameters"]);
+    experiment_ = experiment::parse_experiment(std::move(document), experiment_->file);
   }
   entry.validate(*experiment_);
-  refuse_missing_links(entry, *experiment_);
+  verbs::refuse_missing_links(entry, *experiment_);
   seed_ = command.seed.value_or(experiment_->seed.value_or(1));
   LocalClusterOptions options;
   options.clients = false;
@@ -156,14 +155,13 @@ void StoreCluster::open_sessions(const Command& command) {
     throw InputError(cluster_.file, "/clients",
                      fmt::format("expected clients from process {} on, {} of them; there are processes {} to {}", first,
                                  std::max(count, 1U), servers, size - 1));
-  const ProtocolEntry& entry = find_protocol(*experiment_);
   loss_.emplace(folder_);
   if (is_gateway_) {
     loss_->require_none();
     pool_.require_all();
   }
   // A closed loop states its own limit.
-  if (is_gateway_ || given.rate > 0) pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
+  if (is_gateway_ || given.rate > 0) pool_.admit_by(store::AdmissionLimit(modules::retry_seconds(*experiment_)));
   const auto shared_cluster = std::make_shared<const tcp::Cluster>(cluster_);
   for (std::uint32_t id = first; id < first + count; ++id) {
     NodeOptions options;
@@ -197,7 +195,7 @@ void StoreCluster::open_sessions(const Command& command) {
 // Other verbs serve nobody, so they go on. They keep the news for a gateway that shares their folder.
 bool StoreCluster::accepts_loss(const std::string& loss, bool is_opening) {
   const bool is_accepted = is_opening && (!is_gateway_ || loss_->is_accepted());
-  if (is_accepted && !std::exchange(has_warned_of_loss_, true)) complain("warning: " + loss);
+  if (is_accepted && !std::exchange(has_warned_of_loss_, true)) support::complain("warning: " + loss);
   if (is_accepted && is_gateway_) return true;
   if (!std::exchange(has_met_loss_, true)) {
     if (is_gateway_) loss_->settle();  // the consent was for an earlier loss
@@ -369,7 +367,8 @@ VerbResult StoreCluster::judge() const {
   if (!finished_) return {};
   std::optional<tcp::MergedTrace> merged;
   if (traces_) merged = local_->merged();
-  return judge_run(*experiment_, find_protocol(*experiment_), *finished_, std::move(merged), "store.trace.jsonl");
+  return judge_run(*experiment_, verbs::find_protocol(*experiment_), *finished_, std::move(merged),
+                   "store.trace.jsonl");
 }
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -20,7 +20,7 @@
 #include "net/tcp/shared_transport.hpp"
 #include "verbs/command/command.hpp"
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // The experiment with the parameters by which its clients wait to be asked, and then with `overrides`, as of --set.
 // Throws InputError.
@@ -46,7 +46,7 @@ class MemoryFolder {
 
  private:
   std::filesystem::path path_;
-  std::optional<PathLock> lock_;
+  std::optional<support::PathLock> lock_;
 };
 
 class StoreCluster {
@@ -107,7 +107,7 @@ class StoreCluster {
   std::optional<KnownLoss> loss_;  // with `folder_`
   bool has_met_loss_ = false;
   bool has_warned_of_loss_ = false;
-  std::list<PathLock> keys_;  // of the clients that run here
+  std::list<support::PathLock> keys_;  // of the clients that run here
   std::uint64_t seed_ = 1;
   bool traces_ = false;
   std::unique_ptr<LocalCluster> local_;
@@ -126,4 +126,4 @@ class StoreCluster {
   std::string failure_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::deploy {
 
 // Of `gateway` and `load`.
 struct StoreCommand {
@@ -31,4 +31,4 @@ struct GatewayCommand {
   std::string lines;  // the same
 };
 
-}  // namespace parley::cli
+}  // namespace parley::deploy

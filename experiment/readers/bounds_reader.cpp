@@ -5,7 +5,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 constexpr std::array kBoundKeys{std::pair("within", &ProgressBounds::within),
@@ -51,4 +51,4 @@ void check_progress_bounds(const Experiment& experiment, std::span<const Propert
                                      : fmt::format("expected an `eventually` property: {}", fmt::join(known, ", ")));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -6,11 +6,11 @@
 #include "checker/campaign/options.hpp"
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // These two throw InputError.
 faults::BoundsByProperty read_progress_bounds(const Place& attack);
 // Only `eventually` properties can have bounds, in the experiment or in the code.
 void check_progress_bounds(const Experiment& experiment, std::span<const PropertyInfo> properties);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

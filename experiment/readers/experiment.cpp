@@ -21,7 +21,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -222,7 +222,7 @@ Experiment parse_experiment(json document, const std::filesystem::path& name) {
 json read_document(std::string_view text, const std::filesystem::path& name, const std::vector<std::string>& settings) {
   std::optional<EndsAtOnce> reading;
   if (text.size() > std::size_t{1} << 20) reading.emplace();  // after a shorter one, the verb reports the stop itself
-  json document = faults::parse_json(text, name.string());
+  json document = support::parse_json(text, name.string());
   for (const std::string& setting : settings) apply_setting(document, setting);
   return document;
 }
@@ -268,7 +268,7 @@ Experiment experiment_of_trace(const std::filesystem::path& file, const std::vec
 
 Experiment read_experiment(const std::filesystem::path& file, const std::vector<std::string>& settings) {
   if (file.string().ends_with(".trace.jsonl")) return experiment_of_trace(file, settings);
-  return parse_experiment_text(read_file(file), file, settings);
+  return parse_experiment_text(support::read_file(file), file, settings);
 }
 
 void find_models(const Experiment& experiment) {
@@ -280,4 +280,4 @@ void find_models(const Experiment& experiment) {
           fmt::format("expected a model file; {} does not exist", experiment.verify.models[index].string()));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -5,7 +5,7 @@
 
 #include "checker/campaign/model/fault_model.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 faults::ModelExtensions read_model_extensions(const Place& attack) {
   faults::ModelExtensions extensions;
@@ -36,4 +36,4 @@ void check_corruption_event(const Experiment& experiment, std::span<const Proper
                                  : fmt::format("expected a `sometimes` property: {}", fmt::join(known, ", ")));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

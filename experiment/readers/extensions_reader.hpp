@@ -3,10 +3,10 @@
 
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 faults::ModelExtensions read_model_extensions(const Place& attack);
 
 void check_corruption_event(const Experiment& experiment, std::span<const PropertyInfo> properties);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -6,7 +6,7 @@
 
 #include "protocols/core/weights.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 // Releases of the SDK differ in their names, and write null for an empty list.
@@ -134,4 +134,4 @@ std::vector<std::uint64_t> genesis_powers(const Place& app_state) {
   return GenesisStake(app_state).powers();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

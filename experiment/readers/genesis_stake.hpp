@@ -6,7 +6,7 @@
 
 #include "experiment/document.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // The list of validators with their powers, if the chain takes them from another one (Interchain Security).
 std::optional<Place> provided_validators(const Place& app_state);
@@ -15,4 +15,4 @@ std::optional<Place> provided_validators(const Place& app_state);
 // Throws InputError.
 std::vector<std::uint64_t> genesis_powers(const Place& app_state);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -4,7 +4,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 store::Mix read_mix(const LoadSection& load) {
   store::Mix mix;
@@ -25,4 +25,4 @@ store::Mix read_mix(const LoadSection& load) {
   return mix;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

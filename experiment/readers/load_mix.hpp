@@ -4,9 +4,9 @@
 #include "experiment/readers/load_reader.hpp"
 #include "net/store/load/workload.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Throws InputError.
 store::Mix read_mix(const LoadSection& load);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

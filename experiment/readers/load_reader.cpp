@@ -2,7 +2,7 @@
 
 #include "experiment/readers/section_reader.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 LoadSection read_load(const Place& experiment) {
   LoadSection section;
@@ -30,4 +30,4 @@ LoadSection read_load(const Place& experiment) {
   return section;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -6,7 +6,7 @@
 
 #include "experiment/document.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 struct LoadSection {
   double rate = 0;             // requests per second; 0: a closed loop
@@ -28,4 +28,4 @@ struct LoadSection {
 // The defaults if `experiment`, a whole document, has no such section. Throws InputError.
 LoadSection read_load(const Place& experiment);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

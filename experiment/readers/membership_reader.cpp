@@ -4,7 +4,7 @@
 
 #include "experiment/readers/network_reader.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -76,4 +76,4 @@ std::vector<sim::Join> read_joins(const Place& place, std::uint32_t n, const fau
   return joins;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

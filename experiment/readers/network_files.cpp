@@ -14,7 +14,7 @@
 #include "support/streams.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 constexpr std::size_t kMaxNetworkFileMib = 256;
@@ -122,7 +122,7 @@ std::uint32_t read_region(const Place& place, std::size_t regions, const std::ve
 void warn_about_file(const std::filesystem::path& file, const std::string& warning) {
   const std::string line = fmt::format("warning: {}: {}", file.lexically_normal().string(), warning);
   const std::lock_guard lock(file_warnings_mutex);
-  if (file_warnings.insert(line).second) complain(line);
+  if (file_warnings.insert(line).second) support::complain(line);
 }
 
 std::filesystem::path named_file(const Place& section, const std::filesystem::path& folder) {
@@ -230,4 +230,4 @@ void make_files_portable(nlohmann::json& document, const sim::Network& network, 
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

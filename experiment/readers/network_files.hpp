@@ -9,7 +9,7 @@
 #include "experiment/document.hpp"
 #include "net/sim/options.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 void warn_about_file(const std::filesystem::path& file, const std::string& warning);
 
@@ -31,4 +31,4 @@ std::optional<std::uint32_t> size_from_files(const Place& root, const std::files
 // Traces carry the document to other folders. Inlines a small latency file, and makes the remaining paths absolute.
 void make_files_portable(nlohmann::json& document, const sim::Network& network, const std::filesystem::path& folder);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

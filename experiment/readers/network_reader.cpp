@@ -9,7 +9,7 @@
 #include "experiment/interrupt.hpp"
 #include "experiment/readers/network_files.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -241,4 +241,4 @@ sim::ProcessingCosts read_processing(const Place& place) {
   return costs;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

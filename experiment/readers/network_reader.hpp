@@ -7,7 +7,7 @@
 #include "experiment/document.hpp"
 #include "net/sim/options.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // All but the topology. `processes` counts clients too. Files are looked for in `folder`. Throws InputError.
 sim::Network read_network(const Place& place, std::uint32_t processes, const std::filesystem::path& folder = {});
@@ -23,4 +23,4 @@ Topology read_topology(const Place& place, std::uint32_t n, const std::filesyste
 sim::CryptoCosts read_crypto(const Place& place);
 sim::ProcessingCosts read_processing(const Place& place);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -5,7 +5,7 @@
 #include "checker/campaign/model/odds.hpp"
 #include "experiment/readers/parameters.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 using faults::campaign::Odds;
@@ -79,4 +79,4 @@ std::shared_ptr<const Odds> read_odds(const Place& attack) {
   return odds;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -4,7 +4,7 @@
 #include "checker/campaign/options.hpp"
 #include "experiment/document.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Null if it has neither. Throws InputError.
 std::shared_ptr<const faults::campaign::Odds> read_odds(const Place& attack);
@@ -12,4 +12,4 @@ std::shared_ptr<const faults::campaign::Odds> read_odds(const Place& attack);
 // Those of release 0.5 that it sets and the search no longer has.
 std::vector<std::string> retired_odds(const Place& attack);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -10,7 +10,7 @@
 #include "protocols/core/reflect/describe.hpp"
 #include "protocols/core/topology.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 struct ParameterType {
   enum class Kind : std::uint8_t { kLeaf, kReal, kObject, kList, kTopology };
@@ -87,4 +87,4 @@ constexpr ParameterType describe() {
 template <class T>
 constinit const ParameterType ParameterDescription<T>::kType = parameters_detail::describe<T>();
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -6,7 +6,7 @@
 
 #include "protocols/core/reflect/access.hpp"
 
-namespace parley::cli::parameters_detail {
+namespace parley::experiment::parameters_detail {
 
 std::string enumerator_word(std::string_view name) {
   std::string word;
@@ -61,7 +61,7 @@ void read_leaf(const Place& place, reflect::Ref value) {
     const auto max = static_cast<std::int64_t>(reflect::max_of(type));
     reflect::store(value, static_cast<std::uint64_t>(read_signed(place, -max - 1, max)));
   } else {
-    reflect::store(value, place.whole(0, std::min(reflect::max_of(type), kMostWhole)));
+    reflect::store(value, place.whole(0, std::min(reflect::max_of(type), support::kMostWhole)));
   }
 }
 
@@ -104,4 +104,4 @@ void read_object(const Place& place, const ParameterType& type, void* object, bo
       read_value(*member, *type.parts[index], static_cast<char*>(object) + offsets[index]);
 }
 
-}  // namespace parley::cli::parameters_detail
+}  // namespace parley::experiment::parameters_detail

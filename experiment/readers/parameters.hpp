@@ -15,7 +15,7 @@
 #include "protocols/core/reflect/aggregate.hpp"
 #include "protocols/core/topology.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace parameters_detail {
 
@@ -54,4 +54,4 @@ void read_members(const Place& place, Config& config) {
   parameters_detail::read_object(place, ParameterDescription<Config>::kType, &config, false);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

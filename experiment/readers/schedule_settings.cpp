@@ -1,6 +1,6 @@
 #include "experiment/readers/schedule_settings.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 ScheduleSettings read_schedule_settings(const Place& section) {
   constexpr double kLargestDrift = 10;
@@ -19,4 +19,4 @@ ScheduleSettings schedule_settings(const Experiment& experiment) {
   return section ? read_schedule_settings(*section) : ScheduleSettings{};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

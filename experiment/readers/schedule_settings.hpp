@@ -6,7 +6,7 @@
 
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 struct ScheduleSettings {
   std::optional<std::uint8_t> max_departures;
@@ -19,4 +19,4 @@ struct ScheduleSettings {
 ScheduleSettings read_schedule_settings(const Place& section);
 ScheduleSettings schedule_settings(const Experiment& experiment);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

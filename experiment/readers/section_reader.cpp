@@ -16,7 +16,7 @@
 #include "net/tcp/kernel_settings.hpp"
 #include "protocols/core/weights.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -188,4 +188,4 @@ DeploySection read_deploy(const Place& place) {
   return section;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

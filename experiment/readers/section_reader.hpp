@@ -3,7 +3,7 @@
 
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // The sum of parameters/stake, or n without it. The next two take it as `n`, which limits their fault budgets.
 std::uint64_t total_weight(const Experiment& experiment);
@@ -16,4 +16,4 @@ DeploySection read_deploy(const Place& place);
 std::uint32_t whole32(const Place& place, std::uint64_t least, std::uint64_t most = 0xffffffff);
 std::vector<std::string> read_names(const Place& place);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

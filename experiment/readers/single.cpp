@@ -1,6 +1,6 @@
 #include "experiment/readers/single.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 bool is_quantas(const nlohmann::json& document) {
   return document.is_object() && document.contains("experiments") && !document.contains("protocol") &&
@@ -23,4 +23,4 @@ void refuse_sweep(const Place& root) {
                      "expected one value; sweeps are for simulate, attack, up and load");
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

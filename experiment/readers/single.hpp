@@ -3,7 +3,7 @@
 
 #include "experiment/document.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Such a document has "experiments" and names no protocol.
 bool is_quantas(const nlohmann::json& document);
@@ -14,4 +14,4 @@ std::optional<nlohmann::json::json_pointer> first_sweep(const nlohmann::json& va
 // Throws InputError at the first sweep of a document that must have none, and at the experiments of one of QUANTAS.
 void refuse_sweep(const Place& root);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -16,7 +16,7 @@
 #include "support/table_text.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 // Not through a double, which has only 53 bits.
@@ -24,7 +24,7 @@ std::uint64_t parse_power(std::string_view text, const std::string& file, const 
   std::uint64_t power = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), power);
   if (error == std::errc() && end == text.data() + text.size() && power > 0 && power <= kMaxTotalStake) return power;
-  throw InputError(file, place, "expected a whole voting power from 1 to 2^60, found " + faults::write_json(text));
+  throw InputError(file, place, "expected a whole voting power from 1 to 2^60, found " + support::write_json(text));
 }
 
 // Pages that overlap, or a row that was pasted twice, would count a validator's power twice.
@@ -61,7 +61,7 @@ void require_whole_set(const Place& holder, std::size_t count) {
 }
 
 std::vector<std::uint64_t> powers_in_json(std::string_view text, const std::string& file) {
-  const nlohmann::json document = faults::parse_json(text, file);
+  const nlohmann::json document = support::parse_json(text, file);
   Place holder(document, file);
   for (const char* wrapper : {"result", "genesis"})
     if (!holder.has("validators") && holder.has(wrapper)) holder = holder.require(wrapper);
@@ -223,4 +223,4 @@ void list_stake(nlohmann::json& document, const std::filesystem::path& name) {
   document.emplace("t", (std::reduce(powers.begin(), powers.end()) - 1) / 3);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

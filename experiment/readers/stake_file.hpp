@@ -9,7 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // The weights in the file's order. `column` is a table's heading; empty: the usual ones. Throws InputError.
 std::vector<std::uint64_t> parse_stake(std::string_view text, const std::string& file, const std::string& column = {});
@@ -18,4 +18,4 @@ std::vector<std::uint64_t> parse_stake(std::string_view text, const std::string&
 // largest t below a third where they are missing. Throws InputError.
 void list_stake(nlohmann::json& document, const std::filesystem::path& name);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -7,7 +7,7 @@
 #include "experiment/document.hpp"
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 class FaultLister {
@@ -104,4 +104,4 @@ void list_faults(nlohmann::json& document, const std::filesystem::path& name) {
   document["faults"] = std::move(listed);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

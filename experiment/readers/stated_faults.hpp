@@ -5,10 +5,10 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Rewrites /faults with one entry for each process, and with ticks for seconds, which is what nodes and traces get.
 // Throws InputError.
 void list_faults(nlohmann::json& document, const std::filesystem::path& name);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

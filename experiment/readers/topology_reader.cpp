@@ -8,7 +8,7 @@
 #include "experiment/readers/section_reader.hpp"
 #include "net/sim/graphs.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace {
 
@@ -143,4 +143,4 @@ Topology read_topology(const Place& place, std::uint32_t n, const std::filesyste
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -9,7 +9,7 @@
 #include "experiment/readers/parameters.hpp"
 #include "protocols/core/reflect/aggregate.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 namespace parameters_detail {
 
@@ -58,4 +58,4 @@ nlohmann::json write_parameters(const Config& config) {
   return parameters_detail::write_all<true>(config);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -2,7 +2,7 @@
 
 #include <map>
 
-namespace parley::explain {
+namespace parley::traces {
 
 std::size_t step_count(const world::Trace& trace) {
   return trace.steps.size() + (trace.failure ? 1 : 0);
@@ -16,7 +16,7 @@ bool is_of_plain_model(const world::Trace& trace) {
   return trace.experiment.is_object() && trace.experiment.contains("system");
 }
 
-Causality::Causality(const world::Trace& trace) : trace_(trace), links_(step_count(trace)) {
+traces::Causality(const world::Trace& trace) : trace_(trace), links_(step_count(trace)) {
   struct Sender {
     std::uint64_t sent = 0;
     std::map<std::uint64_t, std::size_t> steps;  // by the last sequence number that each sent
@@ -65,4 +65,4 @@ std::vector<bool> Causality::past_of(const std::vector<std::size_t>& steps) cons
   return past;
 }
 
-}  // namespace parley::explain
+}  // namespace parley::traces

@@ -8,7 +8,7 @@
 #include "experiment/traces/value_table.hpp"
 #include "net/world/trace.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 
 // A step whose handler failed counts as the last one.
 std::size_t step_count(const world::Trace& trace);
@@ -45,4 +45,4 @@ class Causality {
   std::vector<Links> links_;
 };
 
-}  // namespace parley::explain
+}  // namespace parley::traces

@@ -2,7 +2,7 @@
 
 #include "experiment/traces/value_table.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 namespace {
 
 std::string_view without_quotes(std::string_view text) {
@@ -44,4 +44,4 @@ std::string with_body_type(std::string_view text) {
   return type + '{' + members + '}';
 }
 
-}  // namespace parley::explain
+}  // namespace parley::traces

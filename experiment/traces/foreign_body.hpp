@@ -10,7 +10,7 @@ inline constexpr std::string_view kProtocolName = "foreign";
 
 }  // namespace parley::foreign
 
-namespace parley::explain {
+namespace parley::traces {
 
 // The "type" of the JSON body that a message or reply wraps; empty if it has none.
 std::string_view body_type(std::string_view text);
@@ -18,4 +18,4 @@ std::string_view body_type(std::string_view text);
 // As in read_ok{value: 3}.
 std::string with_body_type(std::string_view text);
 
-}  // namespace parley::explain
+}  // namespace parley::traces

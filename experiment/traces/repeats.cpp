@@ -9,7 +9,7 @@
 #include "experiment/traces/causality.hpp"
 #include "experiment/traces/timer_name.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 namespace {
 
 constexpr std::size_t kMinRepeats = 3;
@@ -106,4 +106,4 @@ world::Trace with_one_turn(world::Trace trace, std::size_t healthy_from) {
   return trace;
 }
 
-}  // namespace parley::explain
+}  // namespace parley::traces

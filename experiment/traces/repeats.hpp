@@ -5,7 +5,7 @@
 
 #include "net/world/trace.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 
 // The steps from `from` up to `until` are one round of what the rest of the run repeats.
 struct Cycle {
@@ -24,4 +24,4 @@ std::optional<Cycle> find_cycle(const world::Trace& trace);
 // Ends the trace of a stall after one turn of its cycle, if it has one. Steps before `healthy_from` are not in it.
 world::Trace with_one_turn(world::Trace trace, std::size_t healthy_from);
 
-}  // namespace parley::explain
+}  // namespace parley::traces

@@ -3,7 +3,7 @@
 
 #include "experiment/traces/value_table.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 
 // A timer that is a string, or a tuple that begins with one. A number after a separator, as in "view-7", is left out,
 // because an account groups the steps that repeat.
@@ -27,4 +27,4 @@ inline std::string_view name_of_timer(std::string_view text) {
   return text.starts_with(kOfPackageTime) ? kOfPackageTime : text.substr(0, text.rfind('"'));
 }
 
-}  // namespace parley::explain
+}  // namespace parley::traces

@@ -5,7 +5,7 @@
 #include "protocols/core/print.hpp"
 #include "protocols/core/reflect/access.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 
 void TypedValues::add(reflect::ConstRef value) {
   constexpr std::size_t kMostBytes = std::size_t{32} << 20;
@@ -84,4 +84,4 @@ std::vector<ValueLayout::Part> TypedValues::parts_of(reflect::ConstRef value, st
   return parts;
 }
 
-}  // namespace parley::explain
+}  // namespace parley::traces

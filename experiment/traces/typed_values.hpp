@@ -10,7 +10,7 @@
 
 #include "protocols/core/reflect/value.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 
 // One level of a value's text.
 struct ValueLayout {
@@ -43,4 +43,4 @@ class TypedValues {
   std::unordered_map<std::string_view, ValueLayout> layouts_;
 };
 
-}  // namespace parley::explain
+}  // namespace parley::traces

@@ -8,7 +8,7 @@
 #include "experiment/traces/foreign_body.hpp"
 #include "experiment/traces/typed_values.hpp"
 
-namespace parley::explain {
+namespace parley::traces {
 namespace {
 
 constexpr int kMaxValueDepth = 32;
@@ -349,4 +349,4 @@ std::string to_line(const Difference& difference, bool is_contrast) {
   return place + difference.before + " -> " + difference.after;
 }
 
-}  // namespace parley::explain
+}  // namespace parley::traces

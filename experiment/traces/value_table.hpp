@@ -10,7 +10,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace parley::explain {
+namespace parley::traces {
 
 class TypedValues;
 
@@ -79,4 +79,4 @@ std::string_view kind_of(std::string_view text);
 // As in "log[3]: added Entry{term: 2}" and "term: 1 -> 2", or for a contrast "term: 1 vs 2".
 std::string to_line(const Difference& difference, bool is_contrast = false);
 
-}  // namespace parley::explain
+}  // namespace parley::traces

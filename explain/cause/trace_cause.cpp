@@ -13,13 +13,13 @@
 #include "modules/sanitizer.hpp"
 #include "verbs/driver/source_places.hpp"
 
-namespace parley::driver {
+namespace parley::explain {
 namespace {
 
 constexpr const char* kRepeats = "repeats ";  // begins the need of a kind of message in a stall's loop
 
 std::string kind_of_step(const world::TraceStep& step) {
-  return std::string(step.text.empty() ? world::name_of(step.kind) : explain::kind_of(step.text));
+  return std::string(step.text.empty() ? world::name_of(step.kind) : traces::kind_of(step.text));
 }
 
 // How many characters two paths share at their ends.
@@ -29,7 +29,7 @@ std::size_t shared_ending(std::string_view one, std::string_view other) {
 }
 
 // A hosted protocol names its files without their folder, or with a part of it, as in "log/mod.rs".
-std::string name_in_protocol(const SourcePlace& place, const explain::CodeReport& code) {
+std::string name_in_protocol(const driver::SourcePlace& place, const explain::CodeReport& code) {
   const auto fit = [&](const explain::SourceFunction& function) -> std::size_t {
     const std::filesystem::path file(function.file);
     if (file.filename() != place.file.filename() || place.line - function.first >= function.lines.size()) return 0;
@@ -38,10 +38,10 @@ std::string name_in_protocol(const SourcePlace& place, const explain::CodeReport
   };
   if (const auto best = std::ranges::max_element(code.functions, {}, fit);
       best != code.functions.end() && fit(*best) > 0)
-    return quote_place(best->name, best->lines, place.line - best->first);
-  const std::vector<std::string> source = cli::user_module_arguments();
+    return driver::quote_place(best->name, best->lines, place.line - best->first);
+  const std::vector<std::string> source = modules::user_module_arguments();
   const std::filesystem::path folder = std::filesystem::path(source.empty() ? "" : source[1]).parent_path();
-  return name_place({folder / place.file, place.line});
+  return driver::name_place({folder / place.file, place.line});
 }
 
 // A panic in a goroutine ends the process, and Go prints the stack with each place on an indented line of its own.
@@ -53,15 +53,15 @@ bool is_frame_of_go(std::string_view line) {
 // The place that the failure names, and the calls that were under way. A sanitizer names one itself.
 std::vector<std::string> places_of_failure(const world::Trace& trace) {
   explain::CodeReport code;
-  if (!cli::is_sanitizing()) code = explain::explain_trace(trace, trace.violation).code;
-  std::vector<SourcePlace> places = source_places_in(trace.failure->what);
+  if (!modules::is_sanitizing()) code = explain::explain_trace(trace, trace.violation).code;
+  std::vector<driver::SourcePlace> places = driver::source_places_in(trace.failure->what);
   for (const explain::Suspect& call : code.suspects)
     if (call.failing == 0 && !call.is_earlier_check) places.push_back({code.functions[call.function].file, call.line});
   for (const std::string& line : code.logs[trace.steps.size()])
     if (line.starts_with("traceback: ") || line.starts_with("in ") || is_frame_of_go(line))
-      std::ranges::move(source_places_in(line), std::back_inserter(places));
+      std::ranges::move(driver::source_places_in(line), std::back_inserter(places));
   std::vector<std::string> names;
-  for (const SourcePlace& place : places)
+  for (const driver::SourcePlace& place : places)
     if (std::string name = name_in_protocol(place, code); std::ranges::count(names, name) == 0)
       names.push_back(std::move(name));
   return names;
@@ -71,14 +71,14 @@ std::vector<std::string> places_of_failure(const world::Trace& trace) {
 std::set<std::string> needs_of_blocked_threads(const world::Trace& trace) {
   if (!faults::hosted_keeps_nodes) return {};
   explain::Explanation explanation;
-  explanation.cycle = explain::find_cycle(trace);
+  explanation.cycle = traces::find_cycle(trace);
   explain::add_code(trace, explanation);
   std::set<std::string> needs;
   for (const explain::LastingWait& wait : explain::lasting_waits(trace, explanation)) {
     std::vector<std::string> names;
-    for (const SourcePlace& place : source_places_in(wait.place))
+    for (const driver::SourcePlace& place : driver::source_places_in(wait.place))
       names.push_back(name_in_protocol(place, explanation.code));
-    if (!wait.is_usual && !names.empty()) needs.insert("blocked " + need_of_places(names));
+    if (!wait.is_usual && !names.empty()) needs.insert("blocked " + driver::need_of_places(names));
   }
   return needs;
 }
@@ -87,11 +87,11 @@ std::set<std::string> needs_of_blocked_threads(const world::Trace& trace) {
 // has those that one process sends in several steps of its second half.
 std::set<std::string> repeated_kinds(const world::Trace& trace) {
   constexpr std::size_t kSeveral = 3;
-  const std::optional<explain::Cycle> cycle = explain::find_cycle(trace);
+  const std::optional<traces::Cycle> cycle = traces::find_cycle(trace);
   std::map<std::pair<std::uint32_t, std::string_view>, std::set<std::size_t>> steps;  // by sender and kind
   for (std::size_t at = cycle ? cycle->from : trace.steps.size() / 2; at < trace.steps.size(); ++at)
     if (const world::TraceStep& step = trace.steps[at]; std::ranges::count(trace.faulty, step.process) == 0)
-      for (const world::TraceSend& send : step.sends) steps[{step.process, explain::kind_of(send.text)}].insert(at);
+      for (const world::TraceSend& send : step.sends) steps[{step.process, traces::kind_of(send.text)}].insert(at);
   std::set<std::string> kinds;
   for (const auto& [sent, all] : steps)
     if (cycle || all.size() >= kSeveral) kinds.emplace(sent.second);
@@ -109,7 +109,7 @@ std::set<std::uint32_t> steady_servers(const world::Trace& trace) {
 }
 
 // How far a stalled protocol has come, and which kinds of message it has lost before its steps began to repeat.
-void add_shape_of_stall(const world::Trace& trace, Cause& cause) {
+void add_shape_of_stall(const world::Trace& trace, driver::Cause& cause) {
   const std::set<std::uint32_t> steady = steady_servers(trace);
   std::set<std::uint32_t> with_output;
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::string_view>> arrived;
@@ -124,15 +124,15 @@ void add_shape_of_stall(const world::Trace& trace, Cause& cause) {
     for (const world::TraceSend& send : step.sends)
       for (const std::uint32_t to : explain::receivers_of(send, step.process, servers))
         if (steady.contains(step.process) && steady.contains(to) && !arrived.contains({step.process, to, send.text}))
-          cause.add_need(fmt::format("an undelivered {}", explain::kind_of(send.text)));
+          cause.add_need(fmt::format("an undelivered {}", traces::kind_of(send.text)));
 }
 
 }  // namespace
 
 // Which requests a program's clients happen to make says little, and its shrinker leaves many in.
-Cause cause_of_steps(const std::string& property, const world::Trace& trace) {
+driver::Cause cause_of_steps(const std::string& property, const world::Trace& trace) {
   const bool is_of_programs = trace.protocol == foreign::kProtocolName;
-  Cause cause{property};
+  driver::Cause cause{property};
   if (trace.failure) {
     cause.add_message(trace.failure->what);
     cause.add_need(kind_of_step(trace.failure->step));
@@ -159,13 +159,13 @@ LookOfStall look_of_stall(const world::Trace& trace) {
     for (const std::string& kind : kinds) look.cause.add_need(kRepeats + kind);
     look.text = fmt::format("it repeats {}", fmt::join(kinds, ", "));
   }
-  look.cause.add_need(kNothingElse);
+  look.cause.add_need(driver::kNothingElse);
   return look;
 }
 
-Cause cause_of_finding(const cli::VerbResult& result, std::span<const PropertyInfo> properties) {
+driver::Cause cause_of_finding(const VerbResult& result, std::span<const PropertyInfo> properties) {
   const world::Trace& trace = result.traces.front().trace;
-  Cause cause = cause_of_steps(trace.violation.empty() ? "conformance" : trace.violation, trace);
+  driver::Cause cause = cause_of_steps(trace.violation.empty() ? "conformance" : trace.violation, trace);
   const auto property = std::ranges::find(properties, trace.violation, &PropertyInfo::name);
   if (trace.failure && result.details.contains("crash_report")) {  // a node has exited
     const std::string account = result.details["reason"][0];
@@ -173,13 +173,14 @@ Cause cause_of_finding(const cli::VerbResult& result, std::span<const PropertyIn
     cause.add_exit(account.substr(account.find(' ') + 1));
   } else if (trace.failure) {
     // An endless loop is stopped at any of its lines.
-    if (!trace.failure->what.starts_with("did not return")) cause.add_need(need_of_places(places_of_failure(trace)));
+    if (!trace.failure->what.starts_with("did not return"))
+      cause.add_need(driver::need_of_places(places_of_failure(trace)));
   } else if (property != properties.end() && is_liveness(property->kind)) {
     // A stall that comes later has all the steps of an earlier one, so more steps make another finding.
     const std::set<std::string> blocked = needs_of_blocked_threads(trace);
     if (!blocked.empty()) cause.needs.clear();
     for (const std::string& need : blocked) cause.add_need(need);
-    cause.add_need(kNothingElse);
+    cause.add_need(driver::kNothingElse);
     if (trace.protocol != foreign::kProtocolName && blocked.empty()) add_shape_of_stall(trace, cause);
     // A library's stalls all come after nearly every kind of message, but differ in those that go on.
     if (faults::hosted_keeps_nodes && blocked.empty())
@@ -189,4 +190,4 @@ Cause cause_of_finding(const cli::VerbResult& result, std::span<const PropertyIn
   return cause;
 }
 
-}  // namespace parley::driver
+}  // namespace parley::explain

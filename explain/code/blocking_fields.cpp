@@ -77,7 +77,7 @@ class UndoExperiments {
     return is_fulfilled;
   }
 
-  bool may_go_on(std::size_t budget) const { return spent_ < budget && !is_damaged_ && !cli::was_signalled(); }
+  bool may_go_on(std::size_t budget) const { return spent_ < budget && !is_damaged_ && !experiment::was_signalled(); }
 
  private:
   static reflect::Ref state_in(NeighbourRun& run, ProcessId id) {

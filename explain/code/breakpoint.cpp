@@ -20,7 +20,7 @@ void stop_and_call(Arguments... arguments) {
 
 }  // namespace
 
-void run_to_breakpoint(const cli::Experiment& experiment, const world::Trace& trace, std::size_t step,
+void run_to_breakpoint(const Experiment& experiment, const world::Trace& trace, std::size_t step,
                        FunctionRef<void()> stop) {
   ProtocolTable table{};  // outlives the script, whose values refer to it
   Script script = script_of(experiment, trace);

@@ -27,9 +27,9 @@ std::map<std::filesystem::path, LineCounter> line_counters;
 
 LineCounter* counter_for(const std::string& protocol, const ProtocolTable& table, std::string& why_none) {
   try {
-    if (cli::has_user_source_changed())
+    if (modules::has_user_source_changed())
       throw EnvironmentError("the source was edited during the run; replay the trace");
-    const cli::FoundProbe found = cli::probe_of(protocol);
+    const modules::FoundProbe found = modules::probe_of(protocol);
     if (found.probe == nullptr) throw EnvironmentError(found.why_none);
     if (const faults::ReportedCode* reported = found.probe->reported())
       return &line_counters.try_emplace(found.probe->file(), *reported).first->second;
@@ -104,7 +104,7 @@ class CodeFollower {
 
 std::string event_text(const world::TraceStep& step, const Explanation& explanation) {
   const std::string who = "p" + std::to_string(step.process);
-  const std::string value = brief(step.text, kWholeValue, explanation.typed.get());
+  const std::string value = traces::brief(step.text, kWholeValue, explanation.typed.get());
   if (step.kind == world::EventKind::kTimer) return who + " handles the timer " + value;
   if (step.kind == world::EventKind::kCrash) return who + " crashes";
   if (step.kind == world::EventKind::kStart) return who + " starts";
@@ -117,16 +117,16 @@ void show_steps(const world::Trace& trace, const Explanation& explanation, CodeR
   if (!report.suspects.empty()) steps.insert(report.suspects.front().step);
   for (std::size_t at = 0; at < trace.steps.size(); ++at)
     if (trace.steps[at].cut != 0 || trace.steps[at].cut.loses_outputs) steps.insert(at);
-  const Causality causality(trace);
-  ValueTable values(explanation.typed.get());
+  const traces::Causality causality(trace);
+  traces::ValueTable values(explanation.typed.get());
   for (const std::size_t at : steps) {
-    const world::TraceStep& step = step_at(trace, at);
+    const world::TraceStep& step = traces::step_at(trace, at);
     report.shown.push_back(
         {at, event_text(step, explanation), causality.state_changes(at, values, kWholeValue), step.outputs});
     if (step.cut != 0) report.shown.back().event += ", and crashes " + world::describe_cut(step.cut);
     if (step.cut.loses_outputs) report.shown.back().event += ", and crashes before any output of it leaves";
     for (std::string& output : report.shown.back().outputs)
-      output = brief(output, kWholeValue, explanation.typed.get());
+      output = traces::brief(output, kWholeValue, explanation.typed.get());
   }
 }
 
@@ -139,14 +139,14 @@ std::size_t comparison_budget(const world::Trace& trace) {
   return bytes == 0 ? 0 : kSteps * kSmallStep * trace.steps.size() / bytes;
 }
 
-void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, const Explanation& explanation,
+void compare_runs(const Experiment& experiment, const world::Trace& trace, const Explanation& explanation,
                   Script& script, LineCounter& counter, CodeReport& report) {
   constexpr std::uint32_t kMostProcesses = 64;
   const ProtocolFacts& facts = script.config.table().facts;
   const std::optional<std::size_t> property = world::find_property(facts.properties, explanation.property);
   if (!property || process_count(script.config) > kMostProcesses) return;
   // An invariant that breaks on the way is nearer to the cause.
-  Symptom symptom{{cli::wanted_of(experiment, facts.properties).bits & facts.invariants().bits}, {}};
+  Symptom symptom{{modules::wanted_of(experiment, facts.properties).bits & facts.invariants().bits}, {}};
   if (is_liveness(facts.properties[*property].kind)) {
     symptom.eventually = PropertySet::of(*property);
   } else {
@@ -166,7 +166,7 @@ void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, 
 
 }  // namespace
 
-CodeReport report_code(const cli::Experiment& experiment, const world::Trace& trace, const Explanation& explanation) {
+CodeReport report_code(const Experiment& experiment, const world::Trace& trace, const Explanation& explanation) {
   const std::lock_guard lock(counters_mutex);
   CodeReport report;
   Script script = script_of(experiment, trace);
@@ -179,7 +179,7 @@ CodeReport report_code(const cli::Experiment& experiment, const world::Trace& tr
   const bool is_whole =
       CodeFollower(counter, report).follow(script, is_known_to_hang ? kHangSeconds / 8 : kHangSeconds);
   // Comparing takes seconds for a library, and `replay` makes up for it.
-  if (is_whole && counter != nullptr && !cli::was_signalled())
+  if (is_whole && counter != nullptr && !experiment::was_signalled())
     compare_runs(experiment, trace, explanation, script, *counter, report);
   show_steps(trace, explanation, report);
   return report;

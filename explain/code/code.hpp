@@ -8,11 +8,11 @@
 namespace parley::explain {
 
 // Builds the instrumented handlers if need be. Throws InputError, EnvironmentError and BuildInterrupted.
-CodeReport report_code(const cli::Experiment& experiment, const world::Trace& trace, const Explanation& explanation);
+CodeReport report_code(const Experiment& experiment, const world::Trace& trace, const Explanation& explanation);
 
 // Executes the trace once, and calls `stop` right before the handler of `step`. A failing handler ends the program, as
 // a debugger expects. Throws InputError if that handler is not reached.
-void run_to_breakpoint(const cli::Experiment& experiment, const world::Trace& trace, std::size_t step,
+void run_to_breakpoint(const Experiment& experiment, const world::Trace& trace, std::size_t step,
                        FunctionRef<void()> stop);
 
 }  // namespace parley::explain

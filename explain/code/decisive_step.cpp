@@ -46,7 +46,7 @@ class CalmEndings {
   }
 
   void with_run(FunctionRef<void(NeighbourRun&)> work) {
-    if (spent_ >= budget_ || std::clock() > deadline_ || cli::was_signalled()) return;
+    if (spent_ >= budget_ || std::clock() > deadline_ || experiment::was_signalled()) return;
     auto run = std::make_unique<NeighbourRun>(script_, symptom_, nullptr, unused_);
     const std::optional<Failure> failure = contain([&] { work(*run); }, run->progress, kHangSeconds / 8);
     spent_ += run->progress;

@@ -14,8 +14,8 @@ namespace parley::explain {
 LineCounter::LineCounter(const std::filesystem::path& probe, const ProtocolTable& table) : table_(table) {
   faults::CountedCopy copy = faults::load_counted_copy(probe, table_);
   // That of a user's protocol is absolute.
-  folder_ = cli::installation().includes.front() / faults::source_folder_of(probe, copy.folder);
-  const auto graphs = faults::parse_all_notes(faults::read_file(probe.string() + ".gcno"), copy.folder);
+  folder_ = modules::installation().includes.front() / faults::source_folder_of(probe, copy.folder);
+  const auto graphs = faults::parse_all_notes(support::read_file(probe.string() + ".gcno"), copy.folder);
   if (!graphs) throw EnvironmentError("cannot read the coverage notes of " + probe.string());
   for (const faults::FlowGraph& graph : *graphs) {
     if (std::ranges::all_of(graph.lines, [](const auto& lines) { return lines.empty(); })) continue;
@@ -48,7 +48,7 @@ LineCounter::LineCounter(const faults::ReportedCode& reported) : table_(reported
 
 std::optional<std::uint32_t> LineCounter::site_of(const faults::SourceLine& line) {
   if (read_files_.insert(line.file).second && std::filesystem::is_regular_file(folder_ / line.file))
-    for (SourceFunction& function : functions_in(line.file, faults::read_file(folder_ / line.file)))
+    for (SourceFunction& function : functions_in(line.file, support::read_file(folder_ / line.file)))
       functions_.push_back(std::move(function));
   const auto around = std::ranges::find_if(functions_, [&](const SourceFunction& function) {
     return function.first <= line.line && line.line - function.first < function.lines.size() &&

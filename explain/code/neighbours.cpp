@@ -53,7 +53,7 @@ void observe_neighbours(const Script& script, Symptom symptom, std::size_t budge
   std::vector<Cue> cues;
   for (std::uint64_t number = 0, spent = 0; number < kMaxNeighbours && spent < budget && std::clock() < deadline;
        ++number) {
-    if (cli::was_signalled()) return;
+    if (experiment::was_signalled()) return;
     auto run = std::make_unique<NeighbourRun>(script, symptom, &counter, conditions);
     counter.drain();
     const auto work = [&] {

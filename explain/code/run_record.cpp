@@ -10,9 +10,9 @@ namespace {
 void read_messages(const world::TraceStep& traced, const Explanation& explanation, RecordedStep& step) {
   const Tampering* tampering = step.sent_at ? tampering_behind(explanation.tamperings, traced, *step.sent_at) : nullptr;
   step.is_lie = step.kind == world::EventKind::kInject || (tampering != nullptr && !tampering->is_late);
-  step.event = kind_of(traced.text);
-  for (const world::TraceSend& send : traced.sends) step.sends.emplace(kind_of(send.text));
-  for (const std::string& output : traced.outputs) step.outputs.emplace(kind_of(output));
+  step.event = traces::kind_of(traced.text);
+  for (const world::TraceSend& send : traced.sends) step.sends.emplace(traces::kind_of(send.text));
+  for (const std::string& output : traced.outputs) step.outputs.emplace(traces::kind_of(output));
 }
 
 void record_changes(const Script& script, RunRecord& record) {
@@ -49,12 +49,12 @@ std::optional<std::size_t> RunRecord::last_change(std::size_t step, FieldId fiel
 
 RunRecord record_run(const Script& script, const world::Trace& trace, const Explanation& explanation) {
   RunRecord record;
-  const Causality causality(trace);
+  const traces::Causality causality(trace);
   for (const ScriptEvent& event : script.events) {
     const std::size_t at = record.steps.size();
     const bool is_handler = script.correct.contains(event.process) && event.kind != world::EventKind::kCrash;
     record.steps.push_back({event.process, event.kind, is_handler, causality.sent_at(at)});
-    if (is_handler) read_messages(step_at(trace, at), explanation, record.steps.back());
+    if (is_handler) read_messages(traces::step_at(trace, at), explanation, record.steps.back());
   }
   record_changes(script, record);
   return record;

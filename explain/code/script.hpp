@@ -25,6 +25,6 @@ struct Script {
 };
 
 // Throws InputError.
-Script script_of(const cli::Experiment& experiment, const world::Trace& trace);
+Script script_of(const Experiment& experiment, const world::Trace& trace);
 
 }  // namespace parley::explain

@@ -32,7 +32,7 @@ std::vector<world::TraceSend> sends_among(const Effects<P>& effects, std::uint32
 }
 
 template <class P>
-void add_values(const Effects<P>& effects, TypedValues& typed) {
+void add_values(const Effects<P>& effects, traces::TypedValues& typed) {
   for (const Effect<P>& effect : effects) {
     if (const auto* one = std::get_if<Send<P>>(&effect)) typed.add(reflect::const_ref(one->message));
     if (const auto* all = std::get_if<Broadcast<P>>(&effect)) typed.add(reflect::const_ref(all->message));
@@ -43,7 +43,8 @@ void add_values(const Effects<P>& effects, TypedValues& typed) {
 
 // The protocol's own handler, without the strategies around it. Their timers, and a second face's, run none.
 std::vector<world::TraceSend> step_honestly(const ErasedConfig& config, world::LocalState<Erased>& local,
-                                            const world::Event<Wrapped>& event, Choices& choices, TypedValues& typed) {
+                                            const world::Event<Wrapped>& event, Choices& choices,
+                                            traces::TypedValues& typed) {
   world::Stepper<Erased> stepper(config);
   const auto sends_of = [&](const Effects<Erased>& effects) {
     add_values<Erased>(effects, typed);
@@ -60,7 +61,7 @@ std::vector<world::TraceSend> step_honestly(const ErasedConfig& config, world::L
 // lead it to the state that the process really reached.
 std::vector<world::TraceSend> honest_sends(const ErasedConfig& config, const world::LocalState<Erased>& before,
                                            const Erased::State& after, const world::Event<Wrapped>& event,
-                                           TypedValues& typed) {
+                                           traces::TypedValues& typed) {
   constexpr std::ptrdiff_t kMaxSkipped = 64;
   const std::ptrdiff_t last = std::min(kMaxSkipped, std::ssize(event.choices));
   std::vector<world::TraceSend> first;
@@ -134,7 +135,7 @@ class Rerunner {
   }
 
   void note_values(const world::Event<P>& event, const Effects<P>& effects) {
-    TypedValues& typed = *found_.typed;
+    traces::TypedValues& typed = *found_.typed;
     add_values<P>(effects, typed);
     if (event.message) typed.add(reflect::const_ref(*event.message));
     if (event.timer) typed.add(reflect::const_ref(*event.timer));
@@ -220,18 +221,19 @@ std::string Emitted::text() const {
   return to_text(output);
 }
 
-Rerun rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, const std::string& property) {
-  const Wrapped::Config config = cli::mixed_config<Erased>(experiment);
+Rerun rerun_trace(const Experiment& experiment, const world::Trace& trace, const std::string& property) {
+  const Wrapped::Config config = modules::mixed_config<Erased>(experiment);
   Rerun found;
-  found.typed = std::make_shared<TypedValues>();
+  found.typed = std::make_shared<traces::TypedValues>();
   found.facts = &config.table().facts;
   found.property = world::find_property(found.facts->properties, property);
   found.servers = config.n;
   found.correct = world::correct_in(trace, process_count(config));
   PropertySet watched;
   if (found.property)
-    watched = found.facts->invariants().contains(*found.property) ? PropertySet::of(*found.property)
-                                                                  : cli::wanted_of(experiment, found.facts->properties);
+    watched = found.facts->invariants().contains(*found.property)
+                  ? PropertySet::of(*found.property)
+                  : modules::wanted_of(experiment, found.facts->properties);
   if (world::is_of_protocol_alone(trace)) {
     rerun_in<Erased>(config.honest, config.honest, trace, watched, found);
   } else {

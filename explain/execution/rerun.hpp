@@ -42,10 +42,10 @@ struct Rerun {
   std::vector<Tampering> tamperings;
   std::optional<BrokenInvariant> invariant;      // the property if it is one, else the first that the run breaks
   std::vector<std::vector<std::string>> timers;  // armed at the end, by process
-  std::shared_ptr<TypedValues> typed;
+  std::shared_ptr<traces::TypedValues> typed;
 };
 
 // Leaves out the failing step of a trace. Throws InputError.
-Rerun rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, const std::string& property);
+Rerun rerun_trace(const Experiment& experiment, const world::Trace& trace, const std::string& property);
 
 }  // namespace parley::explain

@@ -27,7 +27,7 @@ std::vector<Fact> recurring_actions(const world::Trace& trace, std::size_t from)
   std::map<std::string, Action> actions;
   for (std::size_t at = from; at < trace.steps.size(); ++at) {
     if (stopped.contains(trace.steps[at].process)) continue;
-    Action& action = actions.try_emplace(action_of(trace.steps[at]), Action{at}).first->second;
+    Action& action = actions.try_emplace(traces::action_of(trace.steps[at]), Action{at}).first->second;
     ++action.count;
     action.processes.insert(trace.steps[at].process);
   }
@@ -36,14 +36,14 @@ std::vector<Fact> recurring_actions(const world::Trace& trace, std::size_t from)
     const std::string who = process_names({action.processes.begin(), action.processes.end()});
     const std::string times = action.count > 1 ? fmt::format(" ({} times)", action.count) : "";
     facts.push_back(
-        {action.first, is_of_plain_model(trace) ? text + times : fmt::format("{}: {}{}", who, text, times)});
+        {action.first, traces::is_of_plain_model(trace) ? text + times : fmt::format("{}: {}{}", who, text, times)});
   }
   std::ranges::sort(facts, {}, &Fact::step);
   return facts;
 }
 
 // What the repetitions change at all, such as a view number.
-std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from, const TypedValues* typed) {
+std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from, const traces::TypedValues* typed) {
   constexpr std::size_t kMaxProcesses = 2;
   std::map<std::uint32_t, std::pair<const std::string*, const std::string*>> states;
   for (std::size_t at = from; at < trace.steps.size(); ++at)
@@ -52,10 +52,10 @@ std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from, const
   std::vector<Fact> facts;
   std::vector<std::uint32_t> unchanged;
   std::vector<std::uint32_t> others;
-  ValueTable values(typed);
+  traces::ValueTable values(typed);
   for (const auto& [process, ends] : states) {
-    const ValueId first = values.add_state(*ends.first);
-    const ValueId last = values.add_state(*ends.second);
+    const traces::ValueId first = values.add_state(*ends.first);
+    const traces::ValueId last = values.add_state(*ends.second);
     if (first == last || facts.size() == kMaxProcesses) {
       (first == last ? unchanged : others).push_back(process);
       continue;
@@ -71,7 +71,7 @@ std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from, const
 
 }  // namespace
 
-Section describe_cycle(const world::Trace& trace, const Cycle& cycle, const TypedValues* typed) {
+Section describe_cycle(const world::Trace& trace, const traces::Cycle& cycle, const traces::TypedValues* typed) {
   constexpr std::size_t kMaxActions = 8;
   Section section{cycle.is_exact ? fmt::format("After {} steps, a cycle of {} repeats forever", cycle.from,
                                                cycle.until - cycle.from)

@@ -5,6 +5,7 @@
 
 namespace parley::explain {
 
-Section describe_cycle(const world::Trace& trace, const Cycle& cycle, const TypedValues* typed = nullptr);
+Section describe_cycle(const world::Trace& trace, const traces::Cycle& cycle,
+                       const traces::TypedValues* typed = nullptr);
 
 }  // namespace parley::explain

@@ -28,8 +28,8 @@ class Explainer {
 
   // Throws InputError and EnvironmentError, before it changes anything.
   void use_protocol() {
-    const cli::Experiment experiment = cli::experiment_of(trace_, "the trace");
-    if (experiment.is_plain) return use_plain_model(*cli::plugin<cli::PlainPlugin>().walk(experiment));
+    const Experiment experiment = verbs::experiment_of(trace_, "the trace");
+    if (experiment.is_plain) return use_plain_model(*modules::plugin<verbs::PlainPlugin>().walk(experiment));
     const Rerun rerun = rerun_trace(experiment, trace_, result_.property);
     if (!rerun.is_complete) return note_recorded_only("its steps could not all be executed");
     result_.tamperings = rerun.tamperings;
@@ -57,7 +57,7 @@ class Explainer {
     if (trace_.failure && result_.property == kHandlersReturn.name) add_failure(*trace_.failure);
     if (result_.sections.empty()) add_last_outputs();
     if (other_invariant_) result_.sections.push_back(*std::move(other_invariant_));
-    if (!result_.cycle && trace_.loop_from) result_.cycle = find_cycle(trace_);
+    if (!result_.cycle && trace_.loop_from) result_.cycle = traces::find_cycle(trace_);
     if (result_.cycle) result_.sections.push_back(describe_cycle(trace_, *result_.cycle, result_.typed.get()));
     std::vector<std::size_t>& keys = result_.key_steps;
     if (keys.empty() && !trace_.steps.empty()) keys.push_back(trace_.steps.size() - 1);
@@ -65,7 +65,7 @@ class Explainer {
     keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
     // Progress can be blocked by a fault that no waiting process ever hears of.
     const std::vector<bool> past =
-        is_liveness_ ? std::vector<bool>(step_count(trace_), true) : causality_.past_of(keys);
+        is_liveness_ ? std::vector<bool>(traces::step_count(trace_), true) : causality_.past_of(keys);
     Section faults = describe_faults(trace_, causality_, result_.tamperings, past, result_.typed.get());
     if (!faults.facts.empty()) result_.sections.push_back(std::move(faults));
     if (!why_recorded_only_.empty())
@@ -137,8 +137,8 @@ class Explainer {
     result_.sentence = kHandlersReturn.formula;
     Section section{"The failing handler"};
     if (const std::optional<std::size_t> before = causality_.state_before(at)) {
-      ValueTable values(result_.typed.get());
-      const ValueId state = values.add_state(trace_.steps[*before].state_text);
+      traces::ValueTable values(result_.typed.get());
+      const traces::ValueId state = values.add_state(trace_.steps[*before].state_text);
       section.facts.push_back(
           {before, fmt::format("p{} reaches", step.process), std::string(values.nodes()[state].text)});
     }
@@ -168,7 +168,7 @@ class Explainer {
   }
 
   const world::Trace& trace_;
-  Causality causality_;
+  traces::Causality causality_;
   Explanation result_;
   std::optional<Section> other_invariant_;
   std::string why_recorded_only_;
@@ -205,9 +205,9 @@ void add_fields(Section section, std::string_view does, const std::vector<Blocki
 
 // Whatever goes wrong here, the finding is still reported.
 void add_code(const world::Trace& trace, Explanation& explanation) {
-  if (is_of_plain_model(trace) || trace.protocol == foreign::kProtocolName) return;
+  if (traces::is_of_plain_model(trace) || trace.protocol == foreign::kProtocolName) return;
   try {
-    explanation.code = report_code(cli::experiment_of(trace, "the trace"), trace, explanation);
+    explanation.code = report_code(verbs::experiment_of(trace, "the trace"), trace, explanation);
     add_fields({"Breaking fields (without any one of these changes, an invariant that breaks there holds)"}, "sets",
                explanation.code.breaking, explanation);
     add_fields({"Blocking fields (without any one of these changes, the run makes progress)"},
@@ -216,7 +216,7 @@ void add_code(const world::Trace& trace, Explanation& explanation) {
     explanation.code.note = "the protocol is not available";
   } catch (const EnvironmentError& error) {
     explanation.code.note = error.what();
-  } catch (const cli::BuildInterrupted& error) {
+  } catch (const modules::BuildInterrupted& error) {
     explanation.code.note = error.what();
   }
 }

@@ -22,7 +22,7 @@ const json& member(const json& object, const char* name) {
 }
 
 std::string plain_text(const json& value) {
-  return value.is_string() ? value.get<std::string>() : brief(faults::write_json(value), kValueWidth / 4);
+  return value.is_string() ? value.get<std::string>() : traces::brief(support::write_json(value), kValueWidth / 4);
 }
 
 // By process, the names of its strategies. The explorer's adversary has none: it may send anything.
@@ -57,7 +57,7 @@ void add_withheld(const world::Trace& trace, const std::vector<Tampering>& tampe
     if (!tampering.sent.empty()) continue;
     Withheld& all = by_process.try_emplace(trace.steps[tampering.step].process, Withheld{tampering.step}).first->second;
     all.copies += tampering.to.size();
-    all.kinds.insert(kind_of(tampering.honest));
+    all.kinds.insert(traces::kind_of(tampering.honest));
     all.from.insert(tampering.to.begin(), tampering.to.end());
   }
   const std::set<std::uint32_t> crashing = crash_only_in(trace);
@@ -71,15 +71,15 @@ void add_withheld(const world::Trace& trace, const std::vector<Tampering>& tampe
 }
 
 bool restarts(const world::Trace& trace, std::size_t crash) {
-  for (std::size_t at = crash + 1; at < step_count(trace); ++at)
-    if (const world::TraceStep& step = step_at(trace, at); step.kind == world::EventKind::kRestart)
-      if (step.process == step_at(trace, crash).process) return true;
+  for (std::size_t at = crash + 1; at < traces::step_count(trace); ++at)
+    if (const world::TraceStep& step = traces::step_at(trace, at); step.kind == world::EventKind::kRestart)
+      if (step.process == traces::step_at(trace, crash).process) return true;
   return false;
 }
 
-bool changes_state(const world::Trace& trace, const Causality& causality, std::size_t at) {
+bool changes_state(const world::Trace& trace, const traces::Causality& causality, std::size_t at) {
   const std::optional<std::size_t> before = causality.state_before(at);
-  return !before || trace.steps[*before].state_text != step_at(trace, at).state_text;
+  return !before || trace.steps[*before].state_text != traces::step_at(trace, at).state_text;
 }
 
 // Of too many facts, keeps the latest, which are nearest to the violation. Lies that changed no state go first.
@@ -131,13 +131,14 @@ std::set<std::uint32_t> crash_only_in(const world::Trace& trace) {
   return crashing;
 }
 
-Section describe_faults(const world::Trace& trace, const Causality& causality, const std::vector<Tampering>& tamperings,
-                        const std::vector<bool>& steps, const TypedValues* typed) {
+Section describe_faults(const world::Trace& trace, const traces::Causality& causality,
+                        const std::vector<Tampering>& tamperings, const std::vector<bool>& steps,
+                        const traces::TypedValues* typed) {
   Section section{"Faults on the way"};
   std::vector<Fact>& facts = section.facts;
   std::map<const Tampering*, bool> arrived;  // whether it changed a state; all point into `tamperings`, in its order
   for (std::size_t at = 0; at < steps.size(); ++at) {
-    const world::TraceStep& step = step_at(trace, at);
+    const world::TraceStep& step = traces::step_at(trace, at);
     if (!steps[at]) continue;
     if (step.kind == world::EventKind::kCrash)
       facts.push_back({at, fmt::format("p{} crashes{}", step.process, restarts(trace, at) ? " and restarts" : "")});

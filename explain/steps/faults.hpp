@@ -19,7 +19,8 @@ std::set<std::uint32_t> crash_only_in(const world::Trace& trace);
 std::string configuration_of(const world::Trace& trace);
 
 // The forged messages that arrive in `steps`, the crashes among them, and what was withheld.
-Section describe_faults(const world::Trace& trace, const Causality& causality, const std::vector<Tampering>& tamperings,
-                        const std::vector<bool>& steps, const TypedValues* typed = nullptr);
+Section describe_faults(const world::Trace& trace, const traces::Causality& causality,
+                        const std::vector<Tampering>& tamperings, const std::vector<bool>& steps,
+                        const traces::TypedValues* typed = nullptr);
 
 }  // namespace parley::explain

@@ -178,35 +178,37 @@ bool add_reasons(const ErasedProblem& monitor, Explanation& explanation) {
 // The fields of a hosted monitor end with Parley's own, from `config` on (modules/hosted/schema.cpp).
 std::string monitor_text(const ErasedProblem& monitor) {
   const std::string text = to_text(monitor);
-  return faults::table_of_hosted_protocol == nullptr ? text : without_fields_from(text, "config");
+  return faults::table_of_hosted_protocol == nullptr ? text : traces::without_fields_from(text, "config");
 }
 
-Fact contrast(const Emitted& rival, const Emitted& last, const TypedValues* typed) {
+Fact contrast(const Emitted& rival, const Emitted& last, const traces::TypedValues* typed) {
   const std::string first = rival.text();
   const std::string second = last.text();
-  ValueTable values(typed);
-  const ValueId before = values.add(first);
+  traces::ValueTable values(typed);
+  const traces::ValueId before = values.add(first);
   return {std::nullopt, fmt::format("steps {} and {} differ in", rival.step, last.step), "",
           values.compare(before, values.add(second), kValueWidth), true};
 }
 
-std::string_view field_of(const Difference& difference) {
+std::string_view field_of(const traces::Difference& difference) {
   return std::string_view(difference.path).substr(0, difference.path.find_first_of(".["));
 }
 
 // Where a peer's state differs from that of the process that stepped, in the fields that the step changed if any do.
-std::vector<Difference> peer_differences(const std::string& own, const std::string& peer,
-                                         const std::vector<Difference>& changes, ValueTable& values) {
-  const ValueId before = values.add_state(own);
-  const std::vector<Difference> all = values.compare(before, values.add_state(peer), kValueWidth);
-  std::vector<Difference> related = all;
-  std::erase_if(related,
-                [&](const Difference& one) { return std::ranges::count(changes, field_of(one), field_of) == 0; });
+std::vector<traces::Difference> peer_differences(const std::string& own, const std::string& peer,
+                                                 const std::vector<traces::Difference>& changes,
+                                                 traces::ValueTable& values) {
+  const traces::ValueId before = values.add_state(own);
+  const std::vector<traces::Difference> all = values.compare(before, values.add_state(peer), kValueWidth);
+  std::vector<traces::Difference> related = all;
+  std::erase_if(related, [&](const traces::Difference& one) {
+    return std::ranges::count(changes, field_of(one), field_of) == 0;
+  });
   return related.empty() ? all : related;
 }
 
-std::string own_state(const world::TraceStep& step, ValueTable& values) {
-  const ValueId id = values.add_state(step.state_text);
+std::string own_state(const world::TraceStep& step, traces::ValueTable& values) {
+  const traces::ValueId id = values.add_state(step.state_text);
   return std::string(values.nodes()[id].text);
 }
 
@@ -253,7 +255,7 @@ void explain_outputs(const Rerun& rerun, std::size_t property, Explanation& expl
   explanation.sections.push_back(std::move(section));
 }
 
-void explain_states(const world::Trace& trace, const Causality& causality, const BrokenInvariant& broken,
+void explain_states(const world::Trace& trace, const traces::Causality& causality, const BrokenInvariant& broken,
                     Explanation& explanation) {
   const world::TraceStep& step = trace.steps[broken.step];
   if (!broken.signatures.empty()) {
@@ -264,10 +266,10 @@ void explain_states(const world::Trace& trace, const Causality& causality, const
     }
     return;
   }
-  ValueTable values(explanation.typed.get());
-  const std::vector<Difference> changes = causality.state_changes(broken.step, values, kValueWidth);
+  traces::ValueTable values(explanation.typed.get());
+  const std::vector<traces::Difference> changes = causality.state_changes(broken.step, values, kValueWidth);
   Section section{broken.peers.empty() ? "The violating state" : "The conflicting states"};
-  const std::string who = is_of_plain_model(trace) ? "the model" : fmt::format("p{}", step.process);
+  const std::string who = traces::is_of_plain_model(trace) ? "the model" : fmt::format("p{}", step.process);
   section.facts.push_back({broken.step, who + " reaches", own_state(step, values)});
   if (!changes.empty()) section.facts.push_back({std::nullopt, "that step changes", "", changes});
   if (!broken.durable.empty()) section.facts.push_back({std::nullopt, "its durable state is", broken.durable});

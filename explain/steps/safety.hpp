@@ -9,7 +9,7 @@ namespace parley::explain {
 // Adds nothing if the outputs do not violate the property.
 void explain_outputs(const Rerun& rerun, std::size_t property, Explanation& explanation);
 
-void explain_states(const world::Trace& trace, const Causality& causality, const BrokenInvariant& broken,
+void explain_states(const world::Trace& trace, const traces::Causality& causality, const BrokenInvariant& broken,
                     Explanation& explanation);
 
 }  // namespace parley::explain

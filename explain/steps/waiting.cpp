@@ -118,8 +118,8 @@ std::optional<std::size_t> last_step_of(const world::Trace& trace, std::uint32_t
 }
 
 std::string state_after(const world::Trace& trace, const Rerun& rerun, std::size_t step) {
-  ValueTable values(rerun.typed.get());
-  const ValueId state = values.add_state(trace.steps[step].state_text);
+  traces::ValueTable values(rerun.typed.get());
+  const traces::ValueId state = values.add_state(trace.steps[step].state_text);
   return std::string(values.nodes()[state].text);
 }
 
@@ -140,7 +140,7 @@ std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rer
   std::optional<std::size_t> step = last_step_of(trace, process, trace.steps.size());
   const bool is_down = !step || trace.steps[*step].kind == world::EventKind::kCrash;
   std::set<std::string_view> timers;
-  for (const std::string& timer : rerun.timers[process]) timers.insert(name_of_timer(timer));
+  for (const std::string& timer : rerun.timers[process]) timers.insert(traces::name_of_timer(timer));
   const std::string armed = timers.empty() ? "no timer set" : fmt::format("timers: {}", fmt::join(timers, ", "));
   const std::string who = fmt::format("p{} ({})", process, is_down ? "down" : armed);
   if (is_foreign(trace) && process >= rerun.servers) {
@@ -225,8 +225,8 @@ Section relapses(const Rerun& rerun, std::size_t property) {
 
 }  // namespace
 
-std::optional<Cycle> cycle_of_stall(const world::Trace& trace, const Rerun& rerun) {
-  const std::optional<Cycle> cycle = find_cycle(trace);
+std::optional<traces::Cycle> cycle_of_stall(const world::Trace& trace, const Rerun& rerun) {
+  const std::optional<traces::Cycle> cycle = traces::find_cycle(trace);
   const bool has_timer = std::ranges::any_of(rerun.timers, [](const auto& armed) { return !armed.empty(); });
   if (!cycle || trace.loop_from || trace.repeats_from || trace.owed_from || has_timer) return cycle;
   std::set<std::array<std::uint32_t, 3>> in_flight;  // sender, sequence and receiver
@@ -241,7 +241,7 @@ std::optional<Cycle> cycle_of_stall(const world::Trace& trace, const Rerun& reru
 }
 
 void explain_waiting(const world::Trace& trace, const Rerun& rerun, std::size_t property, Explanation& explanation) {
-  const std::optional<Cycle>& cycle = explanation.cycle;
+  const std::optional<traces::Cycle>& cycle = explanation.cycle;
   const std::size_t size = trace.steps.size();
   if (Section lapses = relapses(rerun, property); !lapses.facts.empty()) {
     // The trace of a run that flaps ends in a relapse, or repeats one. Nobody waits for long in it.

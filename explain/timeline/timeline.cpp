@@ -7,7 +7,7 @@
 #include "explain/views/html.hpp"
 #include "explain/views/page_frame.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 namespace {
 
 struct TimelineBar {
@@ -120,4 +120,4 @@ std::string timeline_html(const history::Violation& violation, std::string_view 
       page + "</ol>\n<p>" + timeline.omission + "</p>");
 }
 
-}  // namespace parley::cli
+}  // namespace parley::explain

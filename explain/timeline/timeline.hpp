@@ -7,11 +7,11 @@
 
 #include "checker/history/violation.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 
 std::string timeline_text(const history::Violation& violation);
 
 // A self-contained page.
 std::string timeline_html(const history::Violation& violation, std::string_view title);
 
-}  // namespace parley::cli
+}  // namespace parley::explain

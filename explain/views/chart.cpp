@@ -9,7 +9,7 @@
 #include "explain/views/curves.hpp"
 #include "explain/views/html.hpp"
 
-namespace parley::cli::chart {
+namespace parley::explain::chart {
 
 namespace {
 
@@ -175,4 +175,4 @@ std::string figure(const std::string& svg, const std::string& name) {
       svg, escape_html(name), url);
 }
 
-}  // namespace parley::cli::chart
+}  // namespace parley::explain::chart

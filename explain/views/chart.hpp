@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli::chart {
+namespace parley::explain::chart {
 
 // A mean with its confidence interval.
 struct Sample {
@@ -49,4 +49,4 @@ std::string dot_plot(const Chart& chart);
 // The chart as HTML, with a link that saves it as `name`.svg.
 std::string figure(const std::string& svg, const std::string& name);
 
-}  // namespace parley::cli::chart
+}  // namespace parley::explain::chart

@@ -4,7 +4,7 @@
 
 #include "explain/views/html.hpp"
 
-namespace parley::cli::chart {
+namespace parley::explain::chart {
 namespace {
 
 constexpr double kGlyph = 7;  // a digit's width at the font size used; labels are spaced by it
@@ -94,4 +94,4 @@ std::string document(const Quantity& value, const Quantity& x, double width, dou
       width, height, 1.2 * width, escape_html(value.name), escape_html(x.name), body);
 }
 
-}  // namespace parley::cli::chart
+}  // namespace parley::explain::chart

@@ -9,7 +9,7 @@
 
 #include "explain/views/chart.hpp"
 
-namespace parley::cli::chart {
+namespace parley::explain::chart {
 
 inline constexpr double kInfinity = std::numeric_limits<double>::infinity();
 inline constexpr std::array<std::string_view, kColours> kPalette{"#2f7ed8", "#d55e00", "#009e73", "#cc79a7",
@@ -59,4 +59,4 @@ std::string grid_line(double x1, double y1, double x2, double y2);
 std::string horizontal_axis(const Axis& axis, double left, double right, double y, const Quantity& quantity);
 std::string document(const Quantity& value, const Quantity& x, double width, double height, const std::string& body);
 
-}  // namespace parley::cli::chart
+}  // namespace parley::explain::chart

@@ -6,7 +6,7 @@
 
 #include "support/counted.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 namespace {
 
 constexpr std::size_t kMaxItems = 16;  // lines under one label of a step
@@ -101,7 +101,7 @@ void add_shown_step(const explain::CodeReport& code, const explain::ShownStep& s
   add("runs", lines_that_ran(code, shown.step));
   if (const auto logged = code.logs.find(shown.step); logged != code.logs.end()) add("logs", logged->second);
   std::vector<std::string> changes(shown.changes.size());
-  std::ranges::transform(shown.changes, changes.begin(), [](const auto& change) { return explain::to_line(change); });
+  std::ranges::transform(shown.changes, changes.begin(), [](const auto& change) { return traces::to_line(change); });
   add("changes", changes);
   add("emits", shown.outputs);
 }
@@ -162,4 +162,4 @@ void add_step_code(const explain::CodeReport& code, std::size_t step, nlohmann::
   if (const auto logged = code.logs.find(step); logged != code.logs.end()) item["logs"] = logged->second;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -8,7 +8,7 @@
 
 #include "explain/code_report.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 
 void add_code_lines(const explain::CodeReport& code, std::vector<std::string>& lines);
 
@@ -17,4 +17,4 @@ void add_suspects(const explain::CodeReport& code, nlohmann::json& explanation);
 void add_sources(const explain::CodeReport& code, nlohmann::json& page);
 void add_step_code(const explain::CodeReport& code, std::size_t step, nlohmann::json& item);
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -7,7 +7,7 @@
 #include "explain/views/chart_parts.hpp"
 #include "explain/views/html.hpp"
 
-namespace parley::cli::chart {
+namespace parley::explain::chart {
 namespace {
 
 // Of the means, with a margin. Wide intervals of few runs are cut off, so that they cannot flatten the curves.
@@ -209,4 +209,4 @@ std::string draw_curves(const CurveChart& chart) {
   return CurveDrawing(chart).draw();
 }
 
-}  // namespace parley::cli::chart
+}  // namespace parley::explain::chart

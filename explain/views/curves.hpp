@@ -7,7 +7,7 @@
 
 #include "explain/views/chart_parts.hpp"
 
-namespace parley::cli::chart {
+namespace parley::explain::chart {
 
 struct CurvePoint {
   Sample sample;
@@ -53,4 +53,4 @@ struct CurveChart {
 // An axis that is not given starts at 0, or is logarithmic if its values span more than a factor of 12.
 std::string draw_curves(const CurveChart& chart);
 
-}  // namespace parley::cli::chart
+}  // namespace parley::explain::chart

@@ -12,7 +12,7 @@
 #include "support/check.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 
 namespace {
 
@@ -79,14 +79,14 @@ std::string label_of(const Trace& trace, const TraceStep& step) {
       label = "crash";
       break;
     case EventKind::kTimer:
-      label = "timer " + explain::brief(step.text, 2 * kLabelColumns);
+      label = "timer " + traces::brief(step.text, 2 * kLabelColumns);
       break;
     case EventKind::kDeliver:
     case EventKind::kInject:
-      label = explain::brief(explain::with_body_type(step.text), 2 * kLabelColumns);
+      label = traces::brief(traces::with_body_type(step.text), 2 * kLabelColumns);
       break;
   }
-  for (const std::string& output : step.outputs) label += " ⇒ " + explain::brief(output, 2 * kLabelColumns);
+  for (const std::string& output : step.outputs) label += " ⇒ " + traces::brief(output, 2 * kLabelColumns);
   return fmt::format("{}: {}", explain::process_name(trace, step.process), label);
 }
 
@@ -155,7 +155,7 @@ std::string pad(std::string text, std::size_t width) {
 std::string cause_of(const Trace& trace, const TraceStep& step) {
   switch (step.kind) {
     case EventKind::kDeliver:
-      return fmt::format("<- {} {}", explain::process_name(trace, step.from), explain::with_body_type(step.text));
+      return fmt::format("<- {} {}", explain::process_name(trace, step.from), traces::with_body_type(step.text));
     case EventKind::kInject:
       if (step.from == step.process && std::ranges::count(trace.faulty, step.from) == 0) return "request " + step.text;
       return fmt::format("<- p{} {} (made up by p{})", step.from, step.text, step.from);
@@ -175,7 +175,7 @@ std::string cause_of(const Trace& trace, const TraceStep& step) {
 
 std::string printable(const std::string& text) {
   constexpr std::string_view kReplaced = "\xEF\xBF\xBD";  // U+FFFD
-  const bool is_utf8 = faults::write_json(text).find(kReplaced) == std::string::npos;
+  const bool is_utf8 = support::write_json(text).find(kReplaced) == std::string::npos;
   std::string shown;
   for (const char byte : text) {
     const auto code = static_cast<unsigned char>(byte);
@@ -236,7 +236,7 @@ std::string step_text(const Trace& trace, const TraceStep& step, std::size_t row
     std::string to = "all";
     if (send.to) to = send.to->empty() ? "nobody" : fmt::format("p{}", fmt::join(*send.to, ",p"));
     text += fmt::format("\n{:>21}-> {} {}", "", printable(explain::with_names(trace, to)),
-                        printable(explain::with_body_type(send.text)));
+                        printable(traces::with_body_type(send.text)));
   }
   for (const std::string& output : step.outputs) text += fmt::format("\n{:>21}=> {}", "", printable(output));
   return text + '\n';
@@ -265,4 +265,4 @@ std::string to_sequence_text(const Trace& trace, const DiagramLimits& limits) {
                     [&](std::size_t row) { return step_text(trace, trace.steps[row], row); });
 }
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -8,7 +8,7 @@
 
 #include "net/world/trace.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 
 // How many steps are drawn at most; the rest is summed up in a last line.
 struct DiagramLimits {
@@ -37,4 +37,4 @@ std::string printable(const std::string& text);
 // The number of processes that a trace speaks of: one more than the largest id, whatever the instance's size.
 std::uint64_t processes_in(const world::Trace& trace);
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -9,7 +9,7 @@
 #include "explain/views/html.hpp"
 #include "support/lenient_json.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 namespace {
 
 void set_headline(const nlohmann::json& result, ResultFrame& frame) {
@@ -27,7 +27,7 @@ void set_headline(const nlohmann::json& result, ResultFrame& frame) {
     detail =
         names.size() > kMostNames ? fmt::format("{} properties", names.size()) : fmt::to_string(fmt::join(names, ", "));
   frame.headline = detail.empty() ? frame.verdict : fmt::format("{} ({})", frame.verdict, detail);
-  if (const std::string shallow = shallow_pass_in(result); frame.verdict == "holds" && !shallow.empty())
+  if (const std::string shallow = experiment::shallow_pass_in(result); frame.verdict == "holds" && !shallow.empty())
     frame.caveat = "; " + shallow;
   // Such a pass says little about Byzantine faults. A protocol that signs with its own library gets one.
   for (const nlohmann::json& limit : support::member_or_null(support::member_or_null(result, "scope"), "limits"))
@@ -40,9 +40,9 @@ void set_headline(const nlohmann::json& result, ResultFrame& frame) {
 ResultFrame frame_of(const nlohmann::json& result) {
   ResultFrame frame;
   set_headline(result, frame);
-  frame.scope = scope_lines_in(result);
+  frame.scope = experiment::scope_lines_in(result);
   if (frame.scope.empty()) frame.scope.emplace_back("limits: this result does not record what was tested");
-  frame.gaps = gap_lines_in(result);
+  frame.gaps = experiment::gap_lines_in(result);
   frame.command = support::text_or_empty(result, "command");
   if (const nlohmann::json& seed = support::member_or_null(result, "seed"); seed.is_number())
     frame.origin = fmt::format("seed {}, Parley {}", seed.dump(), support::text_or_empty(result, "version"));
@@ -89,11 +89,12 @@ std::string wrapped_line(std::string_view line) {
 }
 
 std::string own_lines(const VerbResult& result) {
-  const std::vector<std::string> at_the_end = result.verdicts.empty() ? std::vector<std::string>() : gap_lines(result);
+  const std::vector<std::string> at_the_end =
+      result.verdicts.empty() ? std::vector<std::string>() : experiment::gap_lines(result);
   std::string text;
   for (const std::string& line : result.lines)
     if (std::ranges::count(at_the_end, line) == 0) text += line + '\n';
   return text;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -8,9 +8,11 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-namespace parley::cli {
-
+namespace parley::experiment {
 struct VerbResult;
+}  // namespace parley::experiment
+
+namespace parley::explain {
 
 struct ResultFrame {
   std::string verdict;   // holds, violated, unknown, or "nothing new" beside known findings; empty without verdicts
@@ -32,6 +34,6 @@ std::string frame_html(const nlohmann::json& result);
 std::string wrapped_line(std::string_view line);
 
 // The result's own lines, without those that its frame has.
-std::string own_lines(const VerbResult& result);
+std::string own_lines(const experiment::VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace parley::cli {
+namespace parley::explain {
 
 inline std::string escape_html(std::string_view text) {
   std::string escaped;
@@ -30,4 +30,4 @@ inline std::string escape_html(std::string_view text) {
   return escaped;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -6,7 +6,7 @@
 #include "explain/views/html.hpp"
 #include "support/lenient_json.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 namespace {
 
 constexpr std::string_view kPageStyle = R"(
@@ -89,4 +89,4 @@ std::string viewer_name(const std::filesystem::path& trace_file) {
   return trace_file.stem().stem().string() + ".html";
 }
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -7,7 +7,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-namespace parley::cli {
+namespace parley::explain {
 
 // A self-contained page. The title is text, and the body is HTML.
 std::string page_html(const std::string& title, const std::string& body);
@@ -24,4 +24,4 @@ std::string page_url(const std::string& path);
 // The page of the trace viewer: NAME.html, for NAME.trace.jsonl.
 std::string viewer_name(const std::filesystem::path& trace_file);
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -11,17 +11,17 @@
 #include "explain/views/code_view.hpp"
 #include "explain/views/diagram.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 namespace {
 
 constexpr std::size_t kTextColumns = 100;
 
-std::vector<std::string> difference_lines(const std::vector<explain::Difference>& differences, std::size_t max_lines,
+std::vector<std::string> difference_lines(const std::vector<traces::Difference>& differences, std::size_t max_lines,
                                           bool is_contrast = false) {
   std::vector<std::string> lines;
   const std::size_t shown = differences.size() > max_lines ? max_lines - 1 : differences.size();
   lines.reserve(shown + 1);
-  for (std::size_t at = 0; at < shown; ++at) lines.push_back(explain::to_line(differences[at], is_contrast));
+  for (std::size_t at = 0; at < shown; ++at) lines.push_back(traces::to_line(differences[at], is_contrast));
   if (shown < differences.size()) lines.push_back(fmt::format("and {} more", differences.size() - shown));
   return lines;
 }
@@ -44,11 +44,11 @@ std::string step_note(std::string_view mark, const std::string& text) {
   return fmt::format("{:>21}{:<2} {}\n", "", mark, printable(text));
 }
 
-world::TraceStep abbreviated(world::TraceStep step, const explain::TypedValues* typed) {
-  step.text = explain::brief(explain::with_body_type(step.text), kTextColumns, typed);
+world::TraceStep abbreviated(world::TraceStep step, const traces::TypedValues* typed) {
+  step.text = traces::brief(traces::with_body_type(step.text), kTextColumns, typed);
   for (world::TraceSend& send : step.sends)
-    send.text = explain::brief(explain::with_body_type(send.text), kTextColumns, typed);
-  for (std::string& output : step.outputs) output = explain::brief(output, kTextColumns, typed);
+    send.text = traces::brief(traces::with_body_type(send.text), kTextColumns, typed);
+  for (std::string& output : step.outputs) output = traces::brief(output, kTextColumns, typed);
   return step;
 }
 
@@ -94,14 +94,15 @@ std::string verdict_summary(const VerbResult& result) {
                            std::any_of(result.points.begin(), result.points.end(), point_has_finding);
   std::string text;
   for (const Verdict verdict : {Verdict::kViolated, Verdict::kUnknown, Verdict::kHolds}) {
-    std::map<std::pair<std::string, VerdictReason>, std::vector<std::string>> by_note;
+    std::map<std::pair<std::string, experiment::VerdictReason>, std::vector<std::string>> by_note;
     for (const PropertyVerdict& one : result.verdicts)
       if (one.verdict == verdict) by_note[{one.note, one.reason}].push_back(one.property);
     for (auto& [grounds, properties] : by_note) {
       const auto& [note, reason] = grounds;
       if (!note.empty()) properties.back() += " (" + note_beside(properties.back(), note) + ")";
       // A campaign that a finding cut short keeps the verdict `holds` for programs only (docs/decisions/0022).
-      const bool is_cut_short = verdict == Verdict::kHolds && reason == VerdictReason::kSampled && has_finding;
+      const bool is_cut_short =
+          verdict == Verdict::kHolds && reason == experiment::VerdictReason::kSampled && has_finding;
       text += filled(is_cut_short ? "so far" : std::string(to_string(verdict)), properties);
     }
   }
@@ -148,7 +149,7 @@ std::vector<std::string> explanation_lines(const explain::Explanation& explanati
     lines.push_back("  " + section.title + ":");
     for (const explain::Fact& fact : section.facts) {
       std::string line = fmt::format("    {:<10}{}", fact.step ? fmt::format("step {} ", *fact.step) : "", fact.text);
-      if (!fact.value.empty()) line += " " + explain::brief(fact.value, explain::kValueWidth, explanation.typed.get());
+      if (!fact.value.empty()) line += " " + traces::brief(fact.value, explain::kValueWidth, explanation.typed.get());
       lines.push_back(std::move(line));
       for (const std::string& difference : difference_lines(fact.differences, kMaxDifferences, fact.is_contrast))
         lines.push_back(fmt::format("{:16}{}", "", difference));
@@ -165,15 +166,15 @@ std::vector<std::string> explanation_lines(const explain::Explanation& explanati
 std::string steps_text(const world::Trace& trace, const explain::Explanation& explanation, bool is_short) {
   const std::optional<world::Trace> cleaned = explain::without_internals(trace);
   const world::Trace& shown = cleaned ? *cleaned : trace;
-  const explain::Causality causality(shown);
-  const std::optional<explain::Cycle>& cycle = explanation.cycle;
-  const std::size_t count = explain::step_count(trace);
+  const traces::Causality causality(shown);
+  const std::optional<traces::Cycle>& cycle = explanation.cycle;
+  const std::size_t count = traces::step_count(trace);
   const std::size_t listed = is_short && cycle ? cycle->until : count;
   const std::size_t max_lines = is_short ? 4 : 12;
-  const explain::TypedValues* typed = explanation.typed.get();
-  explain::ValueTable values(typed);
+  const traces::TypedValues* typed = explanation.typed.get();
+  traces::ValueTable values(typed);
   const auto lines_of = [&](std::size_t at) {
-    const world::TraceStep& step = explain::step_at(shown, at);
+    const world::TraceStep& step = traces::step_at(shown, at);
     std::string lines = cycle && !cycle->is_exact && cycle->from == at ? "      then again and again:\n" : "";
     lines += step_text(trace, is_short ? abbreviated(step, typed) : step, at);
     for (const auto& lie : explain::tamperings_at(explanation.tamperings, at)) {
@@ -201,10 +202,10 @@ std::string verdict_text(const PropertyVerdict& verdict) {
 }
 
 std::string piped_text(VerbResult result) {
-  if (!is_one_real_run(result)) return to_lines(result);
+  if (!is_one_real_run(result)) return experiment::to_lines(result);
   const std::vector<std::string> shown = key_metrics(result);
   std::erase_if(result.metrics, [&](const auto& metric) { return std::ranges::count(shown, metric.first) == 0; });
-  return to_lines(result);
+  return experiment::to_lines(result);
 }
 
 std::string summary_text(const VerbResult& result) {
@@ -226,4 +227,4 @@ std::string summary_text(const VerbResult& result) {
   return text;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -7,7 +7,7 @@
 #include "experiment/result.hpp"
 #include "explain/explanation.hpp"
 
-namespace parley::cli {
+namespace parley::explain {
 
 // `replay` is the command that replays the trace, or empty.
 std::vector<std::string> explanation_lines(const explain::Explanation& explanation, const std::string& replay);
@@ -24,4 +24,4 @@ std::string piped_text(VerbResult result);
 // One verdict as summary_text() has it.
 std::string verdict_text(const PropertyVerdict& verdict);
 
-}  // namespace parley::cli
+}  // namespace parley::explain

@@ -78,7 +78,7 @@ Value value_of_json(const NativeCall& call, const nlohmann::json& given, const s
 
 Value read_json(const NativeCall& call) {
   const std::string& file = call.text(0);
-  return value_of_json(call, faults::parse_json(text_of_input(call, file), file), file);
+  return value_of_json(call, support::parse_json(text_of_input(call, file), file), file);
 }
 
 Value read_json_lines(const NativeCall& call) {
@@ -88,7 +88,7 @@ Value read_json_lines(const NativeCall& call) {
   for (std::string_view rest = text; !rest.empty();) {
     const std::string where = fmt::format("{}:{}", call.text(0), ++number);
     if (const std::string_view line = support::trim(support::take_line(rest)); !line.empty())
-      items.push_back(value_of_json(call, faults::parse_json(line, where), where));
+      items.push_back(value_of_json(call, support::parse_json(line, where), where));
   }
   return call.sequence(items);
 }
@@ -96,12 +96,12 @@ Value read_json_lines(const NativeCall& call) {
 std::string json_of_value(const Spec& spec, Value value) {
   if (value->kind == Kind::kBoolean) return value->number != 0 ? "true" : "false";
   if (value->kind == Kind::kInteger) return std::to_string(value->number);
-  if (value->kind < Kind::kSet) return faults::write_json(value->text);
+  if (value->kind < Kind::kSet) return support::write_json(value->text);
   const bool is_list = value->kind == Kind::kSet || value->is_sequence();
   std::vector<std::string> parts;
   for (Value key : value->keys) {
     std::string& part = parts.emplace_back();
-    if (!is_list) part = faults::write_json(key->kind == Kind::kString ? key->text : to_text(spec, key)) + ":";
+    if (!is_list) part = support::write_json(key->kind == Kind::kString ? key->text : to_text(spec, key)) + ":";
     part += json_of_value(spec, value->kind == Kind::kSet ? key : value->at(key));
   }
   return fmt::format("{}{}{}", is_list ? '[' : '{', fmt::join(parts, ","), is_list ? ']' : '}');

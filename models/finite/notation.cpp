@@ -93,7 +93,7 @@ std::string to_text(const Spec& spec, Value value) {
   if (value->kind == Kind::kBoolean && spec.is_quint) return value->number != 0 ? "true" : "false";
   if (value->kind == Kind::kBoolean) return value->number != 0 ? "TRUE" : "FALSE";
   if (value->kind == Kind::kInteger) return std::to_string(value->number);
-  if (value->kind == Kind::kString) return faults::write_json(value->text);
+  if (value->kind == Kind::kString) return support::write_json(value->text);
   if (value->kind == Kind::kFunction) return function_text(spec, value);
   if (value->kind != Kind::kSet) return value->text;
   std::string all;

@@ -6,7 +6,7 @@ namespace parley {
 
 // Not read_text_file: a comment may hold a NUL byte, and the lexers name the place of any other.
 std::string read_model_text(const std::filesystem::path& path) {
-  return support::normalize_text(faults::read_file(path));
+  return support::normalize_text(support::read_file(path));
 }
 
 }  // namespace parley

@@ -3,7 +3,7 @@
 #include "experiment/document.hpp"
 #include "modules/tool.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 std::vector<Place> listed_words(const Place& root, std::string_view key) {
@@ -32,7 +32,7 @@ void add_library(const Place& library, const std::filesystem::path& folder, Depe
 Dependencies read_dependencies(const std::filesystem::path& folder) {
   const std::filesystem::path file = folder / "parley_build.json";
   if (!std::filesystem::exists(file)) return {};
-  const nlohmann::json document = read_json_file(file);
+  const nlohmann::json document = support::read_json_file(file);
   const Place root(document, file);
   root.only({"includes", "libraries", "compile_options", "link_options"});
   Dependencies found;
@@ -61,4 +61,4 @@ std::vector<std::filesystem::path> library_files_of(const Dependencies& dependen
   return files;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct BuildOptions {
   bool optimize = false;  // adds the specialised hot loops
@@ -26,4 +26,4 @@ Dependencies read_dependencies(const std::filesystem::path& folder);
 // The library files, and the static libraries that the names may stand for.
 std::vector<std::filesystem::path> library_files_of(const Dependencies& dependencies, const std::string& compiler);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -21,7 +21,7 @@
 #include "support/json_text.hpp"
 #include "support/replace.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 namespace fs = std::filesystem;
@@ -99,7 +99,7 @@ class ModuleBuild {
       run_tools({command + Words{"-o", cache_.draft(name)}}, source_ + ": the protocol does not link",
                 [](const std::string& output) { return shorten_link_errors(output); });
       if (is_probe_) {
-        cache_.write(name + ".gcno", faults::read_file(cache_.notes_of(objects.front())));
+        cache_.write(name + ".gcno", support::read_file(cache_.notes_of(objects.front())));
         cache_.write(name + faults::kSourceFolderSuffix, folder_.root.native());
       }
       cache_.write(name + kInputsSuffix, digest_of_inputs(objects));
@@ -147,13 +147,13 @@ class ModuleBuild {
     for (const fs::path& file : is_probe_ ? folder_.sources : folder_.model_maps)
       if (file != folder_.refinement) includes += include_line(name_of(file));
     if (options_.optimize) includes += include_line("modules/hot_loops.hpp");
-    std::string text = faults::read_file(installation().includes.front() / "modules/compiled" /
-                                         (is_probe_ ? "probe_module.cpp.in" : "protocol_module.cpp.in"));
+    std::string text = support::read_file(installation().includes.front() / "modules/compiled" /
+                                          (is_probe_ ? "probe_module.cpp.in" : "protocol_module.cpp.in"));
     replace_all(text, "@FOLDER_LITERAL@", "PARLEY_SOURCE_FOLDER");
     replace_all(text, "@NAME@", folder_.protocol.stem().string());
     replace_all(text, "@FAMILY@", "user");
     replace_all(text, "@RELEASE@", PARLEY_VERSION);
-    replace_all(text, "@HOT_LOOPS@", options_.optimize ? "&parley::cli::kHotLoops<ExportedProtocol>" : "nullptr");
+    replace_all(text, "@HOT_LOOPS@", options_.optimize ? "&parley::modules::kHotLoops<ExportedProtocol>" : "nullptr");
     replace_all(text, "@INCLUDES@", includes);
     return cache_.write(digest_of({text}) + ".cpp", text);
   }
@@ -196,8 +196,7 @@ class ModuleBuild {
   }
 
   std::string precompiled_text() const {
-    return include_line(kChecksHeader) +
-           include_line(is_probe_ ? "protocols/core/erase.hpp" : "modules/module.hpp");
+    return include_line(kChecksHeader) + include_line(is_probe_ ? "protocols/core/erase.hpp" : "modules/module.hpp");
   }
 
   Words first_header() const {
@@ -244,10 +243,10 @@ class ModuleBuild {
                 source_ + ": the protocol does not compile");
       std::ostringstream preprocessed;
       preprocessed << std::ifstream(draft).rdbuf();
-      write_text(draft, enum_definitions_header(find_enum_definitions(preprocessed.view())));
+      experiment::write_text(draft, enum_definitions_header(find_enum_definitions(preprocessed.view())));
       kept = cache_.keep_object(key, started, search_path).file;
     }
-    const std::string text = faults::read_file(kept);
+    const std::string text = support::read_file(kept);
     return cache_.write(digest_of({text}) + ".hpp", text);
   }
 
@@ -356,7 +355,8 @@ fs::path write_compile_commands(const fs::path& source) {
   if (!fs::is_directory(source))
     throw InputError(source.string(), "", "--compile-commands expects the folder of a protocol");
   fs::path file = source / "compile_commands.json";
-  write_text(file, faults::write_json(ModuleBuild(source, BuildKind::kForEditor, {}).compile_commands(), 2) + "\n");
+  experiment::write_text(
+      file, support::write_json(ModuleBuild(source, BuildKind::kForEditor, {}).compile_commands(), 2) + "\n");
   return file;
 }
 
@@ -370,4 +370,4 @@ fs::path probe_of_source(const fs::path& source, const BuildOptions& options) {
   return fs::path(source).replace_extension(".probe.so");
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -7,7 +7,7 @@
 
 #include "modules/compiled/build_options.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 // The module for --source: `source` itself if it is one, else the folder's, compiled unless it is in the cache.
 // `optimize` adds the specialised hot loops. Throws InputError, EnvironmentError and BuildInterrupted.
@@ -27,4 +27,4 @@ std::vector<std::string> compile_command_of(const std::filesystem::path& source)
 // because the file itself holds their paths.
 std::string digest_of_module(const std::filesystem::path& file);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

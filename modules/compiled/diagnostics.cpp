@@ -10,7 +10,7 @@
 
 #include "support/replace.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 bool is_in_name(char character) {
@@ -109,7 +109,7 @@ std::string source_naming_refused_fields(const std::filesystem::path& protocol) 
   return fmt::format(
       "#include \"{0}\"\n#include \"modules/refused_fields.hpp\"\n"
       "bool walked = parley::Process<parley::{1}::Protocol>;\n"
-      "auto named = parley::cli::kNamesRefusedFields<parley::{1}::Protocol>;\n",
+      "auto named = parley::modules::kNamesRefusedFields<parley::{1}::Protocol>;\n",
       protocol.string(), protocol.stem().string());
 }
 
@@ -160,4 +160,4 @@ std::string shorten_link_errors(const std::string& output) {
          "{\"libraries\": [\"sodium\"]}\n";
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

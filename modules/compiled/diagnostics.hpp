@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::modules {
 
 // A source file whose errors name every refused field of that protocol.
 std::string source_naming_refused_fields(const std::filesystem::path& protocol);
@@ -16,4 +16,4 @@ std::string shorten_diagnostics(const std::string& output, const std::vector<std
 // Names the missing functions or libraries, and where to add them. Returns `output` itself for any other error.
 std::string shorten_link_errors(const std::string& output);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -5,7 +5,7 @@
 
 #include "support/cpp_tokens.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 // Reads from "enum" to "{". No name if that is no definition with a fixed underlying type.
@@ -109,4 +109,4 @@ std::string enum_definitions_header(const std::set<EnumDefinition>& definitions)
   return fmt::format(kDefinitionsHeader, hide + body + restore);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

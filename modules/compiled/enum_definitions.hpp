@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::modules {
 
 struct EnumDefinition {
   std::string name;                     // unqualified; empty if it has none
@@ -21,4 +21,4 @@ std::set<EnumDefinition> find_enum_definitions(std::string_view preprocessed);
 // A header that specialises names::Definition, to be included before the protocol.
 std::string enum_definitions_header(const std::set<EnumDefinition>& definitions);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

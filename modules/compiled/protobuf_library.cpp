@@ -13,7 +13,7 @@
 #include "support/environment.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 class ProtobufBuild {
@@ -111,7 +111,7 @@ class ProtobufBuild {
       }
     const Path entry = digest_of(digests);
     for (const Path& file : files) {
-      const Path kept = cache.write(entry / file, faults::read_file(out / file));
+      const Path kept = cache.write(entry / file, support::read_file(out / file));
       if (file.extension() == ".cc") sources_.push_back(kept);
     }
     dependencies_.compile_flags.push_back("-I" + cache.entry(entry).string());
@@ -168,4 +168,4 @@ Dependencies with_protobuf_library(const SourceFolder& folder, Dependencies depe
   return ProtobufBuild(folder, std::move(dependencies)).run();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -5,10 +5,10 @@
 #include "modules/compiled/build_options.hpp"
 #include "modules/compiled/source_folder.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 
 // Adds that library, if the folder has generated sources, includes the header of one of its .proto files, or names a
 // static library with generated classes. Runs protoc for the headers that are missing. Throws EnvironmentError.
 Dependencies with_protobuf_library(const SourceFolder& folder, Dependencies dependencies);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

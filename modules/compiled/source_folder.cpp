@@ -10,7 +10,7 @@
 #include "support/error.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 namespace fs = std::filesystem;
@@ -89,7 +89,7 @@ SourceFolder read_source_folder(const fs::path& folder, const std::vector<fs::pa
       (file.extension() == ".proto" ? found.schemas : found.generated_sources).push_back(file);
       continue;
     }
-    const SourceScan scan = scan_source(faults::read_file(file));
+    const SourceScan scan = scan_source(support::read_file(file));
     if (scan.defines_main) continue;
     included.insert(scan.includes.begin(), scan.includes.end());
     found.asks_for_path |= scan.asks_for_path;
@@ -115,4 +115,4 @@ SourceFolder read_source_folder(const fs::path& folder, const std::vector<fs::pa
   return found;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::modules {
 
 // What a C++ file declares, as far as a scan of its tokens shows. The compiler has the last word.
 struct SourceScan {
@@ -42,4 +42,4 @@ struct SourceFolder {
 SourceFolder read_source_folder(const std::filesystem::path& folder,
                                 const std::vector<std::filesystem::path>& includes);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

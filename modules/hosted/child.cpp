@@ -46,12 +46,12 @@ std::vector<std::string> command_of(const std::filesystem::path& file, std::stri
       "sys.path[0] = sys.argv.pop(1); sys.dont_write_bytecode |= sys.path[0].startswith('/usr/'); "
       "import parley.{0}, parley.problems; sys.dont_write_bytecode = True; parley.{0}.main()";
   return {variable_or("PARLEY_PYTHON", "python3"), "-c", fmt::format(kStart, server),
-          cli::installation().data / "python", file};
+          modules::installation().data / "python", file};
 }
 
 // AddressSanitizer reserves terabytes as it starts. A process hosts one program, so that is read once.
 bool has_shadow_memory(const std::filesystem::path& file) {
-  static const bool is_sanitized = file.extension() != ".py" && cli::file_mentions(file, "__asan_init");
+  static const bool is_sanitized = file.extension() != ".py" && experiment::file_mentions(file, "__asan_init");
   return is_sanitized;
 }
 
@@ -66,7 +66,7 @@ std::vector<std::string> with_room(const std::filesystem::path& file, std::vecto
 std::vector<std::string> environment_of(unsigned hash_seed) {
   std::vector<std::string> all{fmt::format("PYTHONHASHSEED={}", hash_seed),
                                "PYTHONOPTIMIZE=", "PYTHONSAFEPATH=", "PYTHONBREAKPOINT=0"};
-  const std::filesystem::path native = cli::installation().modules / "python_native.so";
+  const std::filesystem::path native = modules::installation().modules / "python_native.so";
   all.push_back("PARLEY_PYTHON_NATIVE=" + std::string(variable_or("PARLEY_PYTHON_NATIVE", native.c_str())));
   if (Dl_info library{}; dladdr(reinterpret_cast<void*>(&parley_encode), &library) != 0)
     all.push_back(std::string("PARLEY_LIBRARY=") + library.dli_fname);

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::uint64_t kMostLinks = 1'000'000;
 
-void write_topology(const cli::ConfigSource& source, reflect::Ref lists) {
+void write_topology(const modules::ConfigSource& source, reflect::Ref lists) {
   const Topology& topology = source.topology;
   if ((topology.is_complete() ? std::uint64_t{source.n} * source.n : topology.link_count()) > kMostLinks)
     refuse_program(fmt::format("the topology has more than {} links, which is too many for a parameter", kMostLinks));
@@ -41,7 +41,7 @@ std::optional<ConfigProblem> check_faulty_share(const Config& config, std::uint3
 
 }  // namespace
 
-ErasedConfig configure_hosted(const cli::ConfigSource& source, const ProtocolTable& table) {
+ErasedConfig configure_hosted(const modules::ConfigSource& source, const ProtocolTable& table) {
   const Schema& schema = hosted_schema();
   const Box value(*schema.default_config.ref().type, schema.default_config.data());
   const reflect::Fields fields(value.ref());

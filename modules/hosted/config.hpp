@@ -17,7 +17,7 @@ inline const Config& config_at(const void* config) {
   return *static_cast<const Config*>(config);
 }
 
-ErasedConfig configure_hosted(const cli::ConfigSource& source, const ProtocolTable& table);
+ErasedConfig configure_hosted(const modules::ConfigSource& source, const ProtocolTable& table);
 std::optional<ConfigProblem> validate_hosted(const void* erased);
 std::vector<ProcessId> fallible_processes(const void* config);
 

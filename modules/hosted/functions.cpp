@@ -3,7 +3,7 @@
 namespace parley::hosted {
 namespace {
 
-using faults::Place;
+using support::Place;
 
 std::pair<std::uint32_t, std::uint32_t> read_pair(const Place& place) {
   const std::vector<Place> two = place.elements();

@@ -6,6 +6,6 @@
 
 namespace parley::hosted {
 
-faults::ReportedFunction read_function(const faults::Place& place);
+faults::ReportedFunction read_function(const support::Place& place);
 
 }  // namespace parley::hosted

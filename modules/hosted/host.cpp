@@ -119,7 +119,7 @@ void start_host(const std::filesystem::path& file) try {
   if (program.schema != nullptr) throw InputError(file.string(), "", "this process hosts another protocol already");
   host().shown_file = file.lexically_normal();
   program.file = absolute(file).lexically_normal();
-  program.identity = cli::file_identity(program.file);
+  program.identity = modules::file_identity(program.file);
   auto child = std::make_unique<Child>(program.file, 0);
   program.greeting = greeting_of(*child);
   program.schema = read_schema(program.greeting, host().shown_file);

@@ -224,7 +224,7 @@ void Replayer::recheck(Steps steps) {
   constexpr std::size_t kPortion = 500;
   if (!is_usable(second_)) second_ = greeted_child(program_, 1);
   for (std::size_t done = 0; done < steps.size(); done += kPortion) {
-    if (done > 0 && (cli::was_signalled() || cli::seconds_left().value_or(1) <= 0)) return;
+    if (done > 0 && (experiment::was_signalled() || experiment::seconds_left().value_or(1) <= 0)) return;
     repeat(*second_, 0, steps.subspan(done, std::min(kPortion, steps.size() - done)), kRechecks);
   }
 }

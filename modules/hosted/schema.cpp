@@ -14,9 +14,9 @@
 namespace parley::hosted {
 namespace {
 
-using faults::Place;
 using reflect::Kind;
 using reflect::Type;
+using support::Place;
 
 template <class T>
 constexpr const Type* kTypeOf = &reflect::Description<T>::kType;
@@ -234,12 +234,12 @@ class SchemaReader {
         with_fields(*slots[value_slot::kState], {"fingerprint"}, {kTypeOf<std::vector<std::uint8_t>>});
   }
 
-  const cli::ParameterType* parameter_type(const Type& type, std::string_view name) {
-    cli::ParameterType& made = schema_.parameter_types.emplace_back();
+  const experiment::ParameterType* parameter_type(const Type& type, std::string_view name) {
+    experiment::ParameterType& made = schema_.parameter_types.emplace_back();
     if (name == schema_.topology) {
-      made.kind = cli::ParameterType::Kind::kTopology;
+      made.kind = experiment::ParameterType::Kind::kTopology;
     } else if (&type == &reflect::float_type()) {
-      made.kind = cli::ParameterType::Kind::kReal;
+      made.kind = experiment::ParameterType::Kind::kReal;
       made.max = std::numeric_limits<double>::max();
       made.set_real = [](void* word, double real) {
         *static_cast<std::uint64_t*>(word) = reflect::word_of_float(real);
@@ -247,7 +247,7 @@ class SchemaReader {
     } else if (type.kind <= Kind::kString) {
       made.leaf = &type;
     } else if (type.kind == Kind::kSequence) {
-      made.kind = cli::ParameterType::Kind::kList;
+      made.kind = experiment::ParameterType::Kind::kList;
       made.parts = schema_.parameter_parts.emplace_back(1, parameter_type(*type.parts[0], name));
       made.reset = &clear_elements;
       made.append = [](void* list, FunctionRef<void(void*)> fill) { fill(append_element(list)); };
@@ -276,8 +276,11 @@ class SchemaReader {
       if (at == config.parts.size() || !is_list_of_naturals(*config.parts[at], depth))
         root_.fail_at(member, "expected a parameter that lists a weight, or the neighbours, of each server");
     }
-    schema_.parameters = &schema_.parameter_types.emplace_back(cli::ParameterType{
-        .kind = cli::ParameterType::Kind::kObject, .parts = parts, .names = config.names, .offsets = config.offsets});
+    schema_.parameters = &schema_.parameter_types.emplace_back(
+        experiment::ParameterType{.kind = experiment::ParameterType::Kind::kObject,
+                                  .parts = parts,
+                                  .names = config.names,
+                                  .offsets = config.offsets});
     std::string bytes;
     for (const Place& byte : root_.require("defaults").elements()) bytes += static_cast<char>(byte.whole(0, 255));
     std::optional<Box> defaults = value_from(config, bytes);
@@ -286,7 +289,7 @@ class SchemaReader {
     for (const auto& [name, values] : root_.require("ranges").members()) {
       if (std::ranges::count(config.names, name) == 0 || values.elements().empty())
         values.fail("expected a parameter, with at least one value");
-      schema_.ranges.push_back(among(keep(name), keep(faults::write_json(values.json()))));
+      schema_.ranges.push_back(among(keep(name), keep(support::write_json(values.json()))));
     }
   }
 
@@ -363,7 +366,7 @@ class SchemaReader {
 }  // namespace
 
 std::unique_ptr<const Schema> read_schema(std::string_view text, const std::string& file) {
-  const nlohmann::json document = faults::parse_json(text, file);
+  const nlohmann::json document = support::parse_json(text, file);
   const Place root(document, file, "schema");
   if (const std::uint64_t version = root.require("interface").whole(0); version != kInterface) {
     const std::string_view step = version < kInterface

@@ -21,8 +21,8 @@ enum : std::uint8_t { kConfig, kBroken, kWitnessed, kUnfulfilled, kCount };
 struct Schema {
   std::deque<std::string> texts;
   TypeStore store;
-  std::deque<cli::ParameterType> parameter_types;
-  std::deque<std::vector<const cli::ParameterType*>> parameter_parts;
+  std::deque<experiment::ParameterType> parameter_types;
+  std::deque<std::vector<const experiment::ParameterType*>> parameter_parts;
 
   std::string code;  // empty: the program's file is all its code
   std::vector<std::string> files;
@@ -43,7 +43,7 @@ struct Schema {
   std::string limits;  // for the scope of a verdict
   std::vector<const reflect::Type*> types;
   std::array<const reflect::Type*, value_slot::kCount> slots{};
-  const cli::ParameterType* parameters = nullptr;
+  const experiment::ParameterType* parameters = nullptr;
   Box nothing;         // a struct without fields
   Box default_config;  // a struct that begins with n and t
   std::uint32_t resilience = 0;

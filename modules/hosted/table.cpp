@@ -20,9 +20,9 @@ namespace {
 
 ProtocolTable hosted_table;
 std::array<Invariant, kMostProperties> hosted_invariants;
-cli::ProtocolModule hosted_module;
+modules::ProtocolModule hosted_module;
 faults::ReportedCode reported_code;
-driver::CpuClock hosted_cpu_clock;
+support::CpuClock hosted_cpu_clock;
 
 struct SiteCounts : std::vector<std::uint32_t> {};
 
@@ -328,7 +328,7 @@ void add_optional_calls(const Schema& schema, ProtocolTable& table) {
 
 }  // namespace
 
-const cli::ProtocolModule& build_module() {
+const modules::ProtocolModule& build_module() {
   const Schema& schema = hosted_schema();
   ProtocolTable& table = hosted_table;
   table.facts = schema.facts;
@@ -353,7 +353,7 @@ const cli::ProtocolModule& build_module() {
   faults::hosted_search = {schema.compares || schema.has_words, !schema.keeps_nodes, &cpu_seconds_of_all};
   hosted_module.table = &table;
   hosted_module.family = "hosted";
-  hosted_module.configure = [](const cli::ConfigSource& source) { return configure_hosted(source, hosted_table); };
+  hosted_module.configure = [](const modules::ConfigSource& source) { return configure_hosted(source, hosted_table); };
   hosted_module.takes_topology = !schema.topology.empty();
   return hosted_module;
 }

@@ -7,7 +7,7 @@
 namespace parley::hosted {
 
 // REQUIRES: start_host() has returned.
-const cli::ProtocolModule& build_module();
+const modules::ProtocolModule& build_module();
 // Null unless the program reports the lines that it runs. REQUIRES: the module is built.
 const faults::ReportedCode* build_reported_code(const std::filesystem::path& folder);
 

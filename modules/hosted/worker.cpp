@@ -51,7 +51,7 @@ std::string greeting_of(Child& child) {
 std::unique_ptr<Child> greeted_child(const Program& program, unsigned hash_seed) {
   auto child = std::make_unique<Child>(program.file, hash_seed);
   if (greeting_of(*child) != program.greeting ||
-      (program.schema->code.empty() && cli::file_identity(program.file) != program.identity))
+      (program.schema->code.empty() && modules::file_identity(program.file) != program.identity))
     throw Refusal("a new process declares other code or defaults; the source was edited, or is not deterministic");
   return child;
 }

@@ -12,7 +12,7 @@
 #include "support/error.hpp"
 #include "support/lenient_json.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 // Runs cargo in the folder, whose configuration then applies, and returns its messages.
@@ -39,11 +39,11 @@ std::string word_after(const std::string& label, const std::string& version) {
 std::string users_rustflags(const std::filesystem::path& folder, const std::string& target) {
   const BuildCache cache;
   // Made anew, since older releases of cargo would repeat their last answer.
-  write_text(cache.draft("src/lib.rs"), "//! Empty.\n");
-  write_text(cache.draft("build.rs"), R"(fn main() {
+  experiment::write_text(cache.draft("src/lib.rs"), "//! Empty.\n");
+  experiment::write_text(cache.draft("build.rs"), R"(fn main() {
     println!("cargo:rustc-env=FLAGS={}", std::env::var("CARGO_ENCODED_RUSTFLAGS").unwrap());
 })");
-  write_text(cache.draft("Cargo.toml"), "[package]\nname = 'rustflags'\nversion = '0.0.0'\n[workspace]\n");
+  experiment::write_text(cache.draft("Cargo.toml"), "[package]\nname = 'rustflags'\nversion = '0.0.0'\n[workspace]\n");
   for (const nlohmann::json& message :
        cargo_messages(folder, {"cargo", "check", "--offline", "--target", target, "--manifest-path",
                                cache.draft("Cargo.toml"), "--target-dir", cache.draft("target")}))
@@ -75,7 +75,7 @@ std::vector<std::string> cargo_build_command(const std::filesystem::path& folder
 // Cargo builds the folder's crate, which need not contain the file that was named.
 void require_compiled(const std::filesystem::path& file, std::filesystem::path program) {
   if (!exists(program += ".d")) return;  // a rule of make, with the program's local sources
-  for (const std::string& source : parse_dependencies(faults::read_file(program)))
+  for (const std::string& source : parse_dependencies(support::read_file(program)))
     if (std::error_code absent; equivalent(file, source, absent)) return;
   throw InputError(file.string(), "", "Cargo.toml builds a program without this file");
 }
@@ -94,4 +94,4 @@ std::filesystem::path built_by_cargo(const std::filesystem::path& folder, const 
   return *programs.begin();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

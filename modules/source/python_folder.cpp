@@ -11,7 +11,7 @@
 #include "support/error.hpp"
 #include "support/lenient_json.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 namespace {
 
 using PythonNames = std::set<std::string>;
@@ -115,4 +115,4 @@ std::optional<std::filesystem::path> python_protocol_in(const std::filesystem::p
   return found.empty() ? std::nullopt : std::optional(folder / *found.begin());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-namespace parley::cli {
+namespace parley::modules {
 
 // For each class with bases, the words in its list of bases.
 std::map<std::string, std::set<std::string>> python_bases_in(const std::string& text);
@@ -16,4 +16,4 @@ std::map<std::string, std::set<std::string>> python_bases_in(const std::string& 
 // only provides base classes is not it. Throws InputError if several files qualify.
 std::optional<std::filesystem::path> python_protocol_in(const std::filesystem::path& folder);
 
-}  // namespace parley::cli
+}  // namespace parley::modules

@@ -14,7 +14,7 @@
 #include "support/error.hpp"
 #include "support/spawn.hpp"
 
-namespace parley::cli {
+namespace parley::cluster {
 
 namespace {
 
@@ -24,8 +24,8 @@ namespace {
 
 }  // namespace
 
-Child::Child(const std::vector<std::string>& arguments, const std::vector<std::string>& runner,
-             const std::filesystem::path& errors) {
+cluster::Child(const std::vector<std::string>& arguments, const std::vector<std::string>& runner,
+               const std::filesystem::path& errors) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) refuse("pipe", errno);
   std::error_code unknown;
@@ -44,7 +44,7 @@ Child::Child(const std::vector<std::string>& arguments, const std::vector<std::s
   fcntl(output_, F_SETFL, O_NONBLOCK);
 }
 
-Child::Child(Child&& other) noexcept
+cluster::Child(Child&& other) noexcept
     : pid_(std::exchange(other.pid_, -1)),
       output_(std::exchange(other.output_, -1)),
       partial_(std::move(other.partial_)),
@@ -101,4 +101,4 @@ void Child::end() {
   reap(0);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::cluster

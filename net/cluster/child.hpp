@@ -7,7 +7,7 @@
 #include <sys/types.h>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::cluster {
 
 class Child {
  public:
@@ -44,4 +44,4 @@ class Child {
   double cpu_seconds_ = 0;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::cluster

@@ -8,7 +8,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::cluster {
 
 namespace {
 
@@ -47,4 +47,4 @@ std::string to_text(const tcp::DiskFault& fault) {
   return fmt::format("{}:{}:{}", kKinds.at(static_cast<std::size_t>(fault.kind)), ms(fault.from), ms(fault.until));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::cluster

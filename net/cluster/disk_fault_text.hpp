@@ -6,10 +6,10 @@
 
 #include "net/tcp/disk_faults.hpp"
 
-namespace parley::cli {
+namespace parley::cluster {
 
 // Throws InputError.
 tcp::DiskFault parse_disk_fault(const std::string& text);
 std::string to_text(const tcp::DiskFault& fault);
 
-}  // namespace parley::cli
+}  // namespace parley::cluster

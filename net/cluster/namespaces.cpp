@@ -9,7 +9,7 @@
 #include "support/error.hpp"
 #include "support/spawn.hpp"
 
-namespace parley::cli {
+namespace parley::cluster {
 namespace {
 
 // The exit status; 127 where the program does not exist. What it has to say goes to standard error.
@@ -47,7 +47,7 @@ void remove_left_behind() {
   for (const auto& entry : std::filesystem::directory_iterator(file_of({}), error))
     names.push_back(entry.path().filename().string());
   for (const std::string& bridge : names) {
-    if (!is_left_behind(file_of(bridge))) continue;
+    if (!support::is_left_behind(file_of(bridge))) continue;
     for (const std::string& name : names)
       if (name.starts_with(bridge + "-")) remove_one(name);
     remove_one(bridge);
@@ -58,7 +58,7 @@ constexpr std::uint32_t kMostNamespaces = 60'000;  // addresses of 10.77.0.0/16
 
 }  // namespace
 
-Namespaces::Namespaces(std::uint32_t count) : prefix_(fmt::format("{}{}", kOwnedName, getpid())), count_(count) {
+cluster::Namespaces(std::uint32_t count) : prefix_(fmt::format("{}{}", support::kOwnedName, getpid())), count_(count) {
   if (count > kMostNamespaces)
     throw EnvironmentError(fmt::format("--netns takes at most {} processes, found {}", kMostNamespaces, count));
   if (geteuid() != 0) throw EnvironmentError("--netns makes network namespaces: run it as root, or leave it out");
@@ -110,4 +110,4 @@ void Namespaces::remove() {
   made_ = 0;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::cluster

@@ -9,7 +9,7 @@
 
 #include "support/path_lock.hpp"
 
-namespace parley::cli {
+namespace parley::cluster {
 
 class Namespaces {
  public:
@@ -30,9 +30,9 @@ class Namespaces {
   void remove();
 
   std::string prefix_;  // of names, with the id of this process
-  std::optional<PathLock> lock_;
+  std::optional<support::PathLock> lock_;
   std::uint32_t count_;
   std::uint32_t made_ = 0;  // namespaces of processes, after that of the bridge
 };
 
-}  // namespace parley::cli
+}  // namespace parley::cluster

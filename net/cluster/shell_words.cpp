@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <arpa/inet.h>
 
-namespace parley::cli {
+namespace parley::cluster {
 
 namespace {
 
@@ -54,4 +54,4 @@ std::string shell_line(const std::vector<std::string>& words) {
   return line;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::cluster

@@ -195,7 +195,7 @@ std::string canonical(std::string_view value) {
 std::string json_string(std::string_view text) {
   const auto needs_escape = [](unsigned char c) { return c < 0x20 || c == '"' || c == '\\'; };
   if (std::none_of(text.begin(), text.end(), needs_escape)) return '"' + std::string(text) + '"';
-  return faults::write_json(std::string(text));
+  return support::write_json(std::string(text));
 }
 
 std::string excerpt(std::string_view text, std::size_t max_bytes) {

@@ -10,15 +10,15 @@ namespace parley::sim {
 namespace {
 
 // lncli writes Protobuf's field names; gRPC clients write them in camel case.
-std::string_view public_key(const faults::Place& object, std::string_view name, std::string_view camel_name) {
-  const faults::Place key = object.require(object.has(camel_name) ? camel_name : name);
+std::string_view public_key(const support::Place& object, std::string_view name, std::string_view camel_name) {
+  const support::Place key = object.require(object.has(camel_name) ? camel_name : name);
   if (key.text().empty()) key.fail("expected a public key, found an empty string");
   return key.json().get_ref<const std::string&>();
 }
 
 // Protobuf's JSON writes 64-bit integers as strings.
-std::uint64_t channel_capacity(const faults::Place& channel) {
-  const faults::Place capacity = channel.require("capacity");
+std::uint64_t channel_capacity(const support::Place& channel) {
+  const support::Place capacity = channel.require("capacity");
   if (!capacity.json().is_string()) return capacity.whole(0);
   const std::string digits = capacity.text();
   std::uint64_t value = 0;
@@ -29,25 +29,25 @@ std::uint64_t channel_capacity(const faults::Place& channel) {
 }
 
 // A null policy means that no channel_update is known, without which nobody can route that way (BOLT 7).
-bool is_end_disabled(const faults::Place& channel, std::string_view name, std::string_view camel_name) {
+bool is_end_disabled(const support::Place& channel, std::string_view name, std::string_view camel_name) {
   const auto policy = channel.find(channel.has(camel_name) ? camel_name : name);
   if (!policy) return false;
   return policy->json().is_null() || (policy->has("disabled") && policy->require("disabled").flag());
 }
 
 GraphFile read_lnd(std::string_view text, std::string_view file, bool with_capacities) {
-  const nlohmann::json document = faults::parse_json(text, file);
-  const faults::Place root(document, std::string(file));
+  const nlohmann::json document = support::parse_json(text, file);
+  const support::Place root(document, std::string(file));
   DeclaredGraph declared;
   std::unordered_set<std::string_view> known;
-  for (const faults::Place& node : root.require("nodes").elements()) {
+  for (const support::Place& node : root.require("nodes").elements()) {
     declared.nodes.push_back({public_key(node, "pub_key", "pubKey"), declared.nodes.size()});
     known.insert(declared.nodes.back().id);
   }
   const std::size_t listed = declared.nodes.size();
   std::vector<std::uint64_t> capacities;
   std::vector<std::pair<bool, bool>> disabled;
-  for (const faults::Place& channel : root.require("edges").elements()) {
+  for (const support::Place& channel : root.require("edges").elements()) {
     const DeclaredGraph::Link link{public_key(channel, "node1_pub", "node1Pub"),
                                    public_key(channel, "node2_pub", "node2Pub")};
     declared.links.push_back(link);

@@ -204,7 +204,7 @@ struct Options {
 
   // How often invariants are checked while the number of steps doubles, roughly; 0: never. They do not end a run.
   std::uint64_t inspections = 0;
-  bool contains_failures = false;  // a handler's failure is a result (support/contain.hpp); only in cli::Simulator
+  bool contains_failures = false;  // a handler's failure is a result (support/contain.hpp); only in modules::Simulator
   bool may_take_long = false;      // then neither a long step nor a lack of memory is such a failure
   std::optional<ProcessingCosts> processing = {};
   std::uint64_t min_ticks = 0;  // before this tick, a run does not end for being fulfilled

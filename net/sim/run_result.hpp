@@ -76,7 +76,7 @@ struct RunResult {
   std::optional<world::Trace> trace = {};
   std::string failure = {};  // of a handler, which ended the run
   PropertySet tested = {};
-  std::uint64_t dormant_stops = 0;  // faults/dormant.hpp; only from cli::Simulator
+  std::uint64_t dormant_stops = 0;  // faults/dormant.hpp; only from modules::Simulator
   faults::ActsByStrategy acts = {};  // the same
   PropertySet broken_before_crash = {};  // with Options::trusted_until
   ProcessSet departed = {};              // those that churn has taken

@@ -15,7 +15,7 @@
 namespace parley::tcp {
 namespace {
 
-using faults::Place;
+using support::Place;
 using nlohmann::json;
 
 VerifyKey read_key(const Place& place) {
@@ -128,8 +128,9 @@ json limits_to_json(const TransportConfig& limits) {
 
 Address parse_address(std::string_view text, const std::string& file, const std::string& place) {
   const auto refuse = [&] {
-    throw InputError(file, place,
-                     "must be host:port or [IPv6]:port with a port from 1 to 65535, found " + faults::write_json(text));
+    throw InputError(
+        file, place,
+        "must be host:port or [IPv6]:port with a port from 1 to 65535, found " + support::write_json(text));
   };
   const std::size_t colon = text.rfind(':');
   if (colon == std::string_view::npos) refuse();
@@ -174,7 +175,7 @@ std::string Cluster::terms() const {
               {"tick_ms", tick.count()}, {"max_frame", limits.max_frame}, {"keys", json::array()}};
   for (std::size_t node = 0; node < node_count; ++node) agreed["keys"].push_back(to_text(first_key(*this, node)));
   if (!coin.is_null()) agreed["coin"] = coin;
-  return faults::write_json(agreed);
+  return support::write_json(agreed);
 }
 
 // An own address may say "all of this host"; nobody can dial that, or a group.
@@ -195,7 +196,7 @@ TransportConfig Cluster::transport_config(PeerIndex own) const {
 }
 
 Cluster parse_cluster(std::string_view text, const std::string& file) {
-  const json document = faults::parse_json(text, file);
+  const json document = support::parse_json(text, file);
   const Place root(document, file);
   root.only({"cluster", "nodes", "clients", "protocol", "parameters", "beyond_resilience", "topology", "faults",
              "network", "tick_ms", "groups", "limits", "coin", "client_groups", "kernels"});
@@ -228,7 +229,7 @@ Cluster parse_cluster(std::string_view text, const std::string& file) {
 }
 
 Cluster read_cluster(const std::string& path) {
-  return parse_cluster(faults::read_file(path), path);
+  return parse_cluster(support::read_file(path), path);
 }
 
 json to_json(const Cluster& cluster) {

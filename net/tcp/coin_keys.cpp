@@ -15,7 +15,7 @@ namespace {
 using SealedSecret = std::array<std::uint8_t, crypto_box_SEALBYTES + sizeof(gpu::coin::Scalar)>;
 
 template <class Array>
-Array read_hexadecimal(const faults::Place& place) {
+Array read_hexadecimal(const support::Place& place) {
   Array bytes{};
   const std::string text = place.text();
   if (text.size() != 2 * bytes.size() ||
@@ -49,12 +49,12 @@ CoinKeys::CoinKeys(const Cluster& cluster, const Identity& identity, PeerIndex o
       scheme_(scheme),
       servers_(cluster.node_count) {
   const nlohmann::json document{{"coin", cluster.coin}};
-  const faults::Place root(document, cluster.file);
+  const support::Place root(document, cluster.file);
   const std::string remedy = "; deal them with `parley member deal-coin --cluster FILE`";
   if (cluster.coin.size() != scheme.first(static_cast<std::uint32_t>(servers_)))
     root.fail_at("coin", "expected coin keys for each server" + remedy);
   secrets_.reserve(cluster.coin.size());  // growing would leave copies behind
-  for (const faults::Place& server : root.require("coin").elements()) {
+  for (const support::Place& server : root.require("coin").elements()) {
     server.only({"key", "sealed_secret"});
     keys_.push_back(read_hexadecimal<gpu::coin::Point>(server.require("key")));
     const auto sealed = read_hexadecimal<SealedSecret>(server.require("sealed_secret"));

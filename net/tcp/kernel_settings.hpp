@@ -14,7 +14,7 @@ struct KernelSettings {
 };
 
 // Throws InputError.
-inline KernelSettings read_kernel_settings(const faults::Place& place) {
+inline KernelSettings read_kernel_settings(const support::Place& place) {
   place.only({"threads", "device_from"});
   KernelSettings settings;
   if (const auto threads = place.find("threads")) settings.threads = threads->whole(0, 1024);

@@ -181,7 +181,7 @@ TraceFile::TraceFile(const std::string& path, const world::Trace& header, std::u
   const std::string text = whole_lines(path, file_);
   if (!text.empty()) {
     continue_from(text, durable_line);
-  } else if (!file_.truncate(0) || !write(faults::write_json(world::header_to_json(header)) + '\n')) {
+  } else if (!file_.truncate(0) || !write(support::write_json(world::header_to_json(header)) + '\n')) {
     throw EnvironmentError(path + ": cannot write the trace; check that the disk has room");
   }
   if (size_ >= most_bytes_) end();
@@ -285,7 +285,7 @@ void TraceFile::append_failure(const world::FailedStep& failed) {
 }
 
 bool TraceFile::append_line(const nlohmann::json& line) {
-  const bool is_written = write(faults::write_json(line) + '\n');
+  const bool is_written = write(support::write_json(line) + '\n');
   failed_ = failed_ || !is_written;
   if (!is_written || size_ >= most_bytes_) end();
   return is_written;
@@ -313,7 +313,7 @@ void record_crash(const std::string& path, ProcessId process, std::uint64_t tick
   const std::optional<world::TraceStep> crash = crash_after(last, process, tick);
   if (!crash || !file.truncate(end)) return;
   // Readers pass over half a line, should the disk be full.
-  static_cast<void>(file.write_at(end, as_bytes(faults::write_json(world::step_to_json(*crash)) + '\n')));
+  static_cast<void>(file.write_at(end, as_bytes(support::write_json(world::step_to_json(*crash)) + '\n')));
 }
 
 bool has_ended(const std::string& path) {

@@ -29,7 +29,7 @@ constexpr std::array<std::pair<EventKind, std::string_view>, 6> kKinds{{{EventKi
                                                                         {EventKind::kRestart, "restart"}}};
 
 constexpr std::size_t kLongestLine = std::size_t{64} << 20;
-constexpr int kDeepest = 2 * faults::kDeepestDocument;  // the header encloses an experiment
+constexpr int kDeepest = 2 * support::kDeepestDocument;  // the header encloses an experiment
 
 // Reads the members of one line's object; every error names the file, the line and the member.
 class LineReader {
@@ -193,7 +193,7 @@ Trace read_header(const LineReader& reader) {
 }
 
 json parse_line(const std::string& text, const std::string& file, std::size_t line) {
-  if (faults::nests_deeper_than(text, kDeepest))
+  if (support::nests_deeper_than(text, kDeepest))
     throw InputError(file, "line " + std::to_string(line),
                      "expected at most " + std::to_string(kDeepest) + " levels of nesting");
   json value = json::parse(text, nullptr, false);
@@ -317,11 +317,11 @@ json step_to_json(const TraceStep& step) {
 }
 
 void print_trace(const Trace& trace, std::ostream& out) {
-  out << faults::write_json(header_to_json(trace)) << '\n';
+  out << support::write_json(header_to_json(trace)) << '\n';
   for (const TraceStep& step : trace.steps) {
     json line = step_to_json(step);
     if (trace.has_timers && !step.timers.empty()) line["timers"] = step.timers;
-    out << faults::write_json(line) << '\n';
+    out << support::write_json(line) << '\n';
   }
 }
 
@@ -367,7 +367,7 @@ Trace read_trace(const std::filesystem::path& path) {
   std::error_code error;
   if (std::filesystem::is_directory(path, error))
     throw InputError(path.string(), "", "expected a trace, found a folder");
-  if (faults::is_idle_pipe(path)) throw InputError(path.string(), "", "expected a trace, found a pipe");
+  if (support::is_idle_pipe(path)) throw InputError(path.string(), "", "expected a trace, found a pipe");
   if (std::filesystem::is_character_file(path, error))
     throw InputError(path.string(), "", "expected a trace, found a device");
   std::ifstream in(path, std::ios::binary);

@@ -22,7 +22,7 @@ class Interruption {
   }
 
  private:
-  std::optional<cli::StopRelay> relay_;
+  std::optional<experiment::StopRelay> relay_;
   std::optional<Watch> watch_;
 };
 

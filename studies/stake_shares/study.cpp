@@ -8,7 +8,7 @@
 #include "protocols/election/sortition/sortition.hpp"
 #include "studies/stake_shares/flaws.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 extern template Simulator simulator_of<Erased>(const ErasedConfig&, const faults::FaultPlan&);
 }
 
@@ -77,7 +77,7 @@ Tally run_line(const Line& line, const Parameters& parameters, const StudyCondit
     plan.byzantine.push_back({ProcessId{id}, {attack}});
     options.correct.erase(ProcessId{id});
   }
-  const sim::RunResult run = cli::simulator_of<Erased>(line.erase(config), plan)(options);
+  const sim::RunResult run = modules::simulator_of<Erased>(line.erase(config), plan)(options);
   Tally tally{{}, run.broken.empty() && run.unfulfilled.empty()};
   for (const auto& [name, value] : run.measures)
     if (name.starts_with("wins_of_p") && !conditions.is_stopped()) tally.wins.push_back(value);

@@ -3,12 +3,12 @@
 #include "targets/core/option_checks.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 void declare_automaton_options(CLI::App& app, Command& command) {
   CLI::App& verify = *app.get_subcommand("verify");
-  VerifyCommand& given = command.own<VerifyCommand>();
+  verbs::VerifyCommand& given = command.own<verbs::VerifyCommand>();
   verify.add_option("--resilience", given.resilience, "replace the resilience condition, such as \"n > 2*t\"")
       ->check(not_empty("a condition"));
   verify
@@ -28,4 +28,4 @@ void declare_automaton_options(CLI::App& app, Command& command) {
 
 const TargetType kAutomatonTarget{"a threshold automaton", open_automata, declare_automaton_options};
 
-}  // namespace parley::cli
+}  // namespace parley::targets

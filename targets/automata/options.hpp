@@ -3,7 +3,7 @@
 
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct SynthesizeCommand {
   std::vector<std::string> ranges;
@@ -18,9 +18,9 @@ Target open_automata(Command command);
 VerbOutcome verify_automata(const VerbCall& call);
 VerbOutcome synthesize_thresholds(const VerbCall& call);
 
-struct SynthesisPlugin : Plugin {
+struct SynthesisPlugin : modules::Plugin {
   static constexpr const char* kName = "synthesis";
   decltype(&synthesize_thresholds) run = synthesize_thresholds;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -15,13 +15,13 @@
 #include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
 VerifyOptions options_of(const Command& command) {
   VerifyOptions options;
-  const VerifyCommand& given = command.own<VerifyCommand>();
+  const verbs::VerifyCommand& given = command.own<verbs::VerifyCommand>();
   options.specs = given.specs;
   if (!command.engine.empty()) options.engine = command.engine;
   if (command.timeout_seconds > 0) {
@@ -39,8 +39,8 @@ std::chrono::steady_clock::time_point half_way(std::chrono::steady_clock::time_p
 }
 
 // None for a TLA+ module that is no threshold automaton, if a configuration makes it a finite instance.
-std::vector<ModelResult> read_automata(const Command& command, const VerifyOptions& options) try {
-  return read_models(command.files, options);
+std::vector<verbs::ModelResult> read_automata(const Command& command, const VerifyOptions& options) try {
+  return verbs::read_models(command.files, options);
 } catch (const InputError& error) {
   std::filesystem::path file = command.files.front();
   if (file.extension() != ".tla" || !std::filesystem::is_regular_file(file)) throw;
@@ -52,9 +52,10 @@ std::vector<ModelResult> read_automata(const Command& command, const VerifyOptio
 }
 
 // One unknown verdict for each specification to check, in the order of the results.
-std::vector<PropertyVerdict> pending_verdicts(const std::vector<ModelResult>& models, const VerifyOptions& options) {
+std::vector<PropertyVerdict> pending_verdicts(const std::vector<verbs::ModelResult>& models,
+                                              const VerifyOptions& options) {
   std::vector<PropertyVerdict> verdicts;
-  for (const ModelResult& model : models) {
+  for (const verbs::ModelResult& model : models) {
     const std::string prefix = models.size() > 1 ? model.name + "." : "";
     for (const std::string& name : options.specs) verdicts.push_back({.property = prefix + name});
     if (!options.specs.empty()) continue;
@@ -69,19 +70,19 @@ std::vector<PropertyVerdict> pending_verdicts(const std::vector<ModelResult>& mo
 VerbOutcome verify_automata(const VerbCall& call) {
   const Command& command = call.command;
   const auto begin = std::chrono::steady_clock::now();
-  keep_freed_memory();
+  verbs::keep_freed_memory();
   names_first_order_models(command);  // refuses their files and options
-  const StopRelay relay(call.stop);
+  const experiment::StopRelay relay(call.stop);
   VerifyOptions options = options_of(command);
   options.stop = relay.token();
-  const VerifyCommand& given = command.own<VerifyCommand>();
+  const verbs::VerifyCommand& given = command.own<verbs::VerifyCommand>();
   VerifyExtras extras{.vacuity = given.vacuity, .tightest = given.tightest};
   if (!given.certificate.empty()) extras.certificate = given.certificate;
   StopGuard guard(command, call.listener, "verify", "all_specifications", options.stop);
-  std::vector<ModelResult> models = read_automata(command, options);
+  std::vector<verbs::ModelResult> models = read_automata(command, options);
   if (models.empty()) {
     guard.dismiss();
-    return plugin<SpecsTarget>().open(command).run(call.listener, call.stop);
+    return modules::plugin<SpecsTarget>().open(command).run(call.listener, call.stop);
   }
   check_extras(extras, models, options);
   guard.update([&](VerbResult& partial) { partial.verdicts = pending_verdicts(models, options); });
@@ -89,7 +90,7 @@ VerbOutcome verify_automata(const VerbCall& call) {
   VerbOutcome outcome = told({});
   VerifyOptions for_verdicts = options;
   if (extras.any() && options.is_bounded()) for_verdicts.end = half_way(options.end);
-  verify_models(models, for_verdicts, [&](ModelResult& model, const SpecResult& spec) {
+  verbs::verify_models(models, for_verdicts, [&](verbs::ModelResult& model, const SpecResult& spec) {
     guard.update([&](VerbResult& partial) {
       PropertyVerdict& verdict = partial.verdicts.at(decided++);
       verdict = {verdict.property, spec.verdict, spec.seconds, spec.reason, spec.engine};
@@ -97,13 +98,13 @@ VerbOutcome verify_automata(const VerbCall& call) {
     call.listener.decided(model.file, {spec.spec, spec.verdict, spec.seconds, spec.reason});
     if (spec.counterexample) call.listener.tell(to_table(model.automaton, *spec.counterexample));
     outcome.attempt([&] {
-      store_counterexample(model, spec, command.out);
+      verbs::store_counterexample(model, spec, command.out);
       if (spec.counterexample) call.tell("counterexample: {}\n", model.evidence.at(spec.spec).string());
     });
   });
   const auto tell = [&](const std::string& line) { call.tell("{}\n", line); };
-  outcome.attempt([&] { store_schedules(models, command.out, options, tell); });
-  VerbResult& result = outcome.result = to_verb_result(models, command.files.front().string());
+  outcome.attempt([&] { verbs::store_schedules(models, command.out, options, tell); });
+  VerbResult& result = outcome.result = verbs::to_verb_result(models, command.files.front().string());
   result.seed = command.seed.value_or(1);
   guard.update([&](VerbResult& partial) { partial = result; });
   outcome.attempt([&] { add_extras(extras, models, options, call.listener, result); });
@@ -112,4 +113,4 @@ VerbOutcome verify_automata(const VerbCall& call) {
   return outcome;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -13,7 +13,7 @@
 #include "checker/smt/vacuity.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // For vacuity, where a question that takes longer than that, and than the verdicts did, is not worth its answer.
@@ -25,10 +25,10 @@ bool is_one_file(const std::filesystem::path& path) {
 
 class Extras {
  public:
-  Extras(const VerifyExtras& extras, const VerifyOptions& options, Listener& listener, VerbResult& result)
+  Extras(const VerifyExtras& extras, const VerifyOptions& options, verbs::Listener& listener, VerbResult& result)
       : extras_(extras), options_(options), listener_(listener), result_(result) {}
 
-  void add(const ModelResult& model) {
+  void add(const verbs::ModelResult& model) {
     if (extras_.vacuity && !options_.is_over()) add_vacuity(model);
     for (std::size_t i = 0; i < model.specs.size(); ++i) {
       if (extras_.tightest)
@@ -50,7 +50,7 @@ class Extras {
     all += (all.empty() ? "" : "; ") + text;
   }
 
-  std::string key(std::string_view fact, const ModelResult& model, const std::string& spec) const {
+  std::string key(std::string_view fact, const verbs::ModelResult& model, const std::string& spec) const {
     const std::string subject = spec.empty() ? model.name : model.name + "." + spec;
     return fmt::format("{} {}", fact, subject);
   }
@@ -62,7 +62,7 @@ class Extras {
     return options;
   }
 
-  void add_vacuity(const ModelResult& model) {
+  void add_vacuity(const verbs::ModelResult& model) {
     double seconds = 0;
     for (const SpecResult& spec : model.specs) seconds += spec.seconds;
     const Vacuity vacuity = find_vacuity(model.automaton, model.specs, within(std::max(kLeastSeconds, seconds)));
@@ -78,7 +78,7 @@ class Extras {
     tell("{} note: no run reaches {}\n", model.file.string(), list);
   }
 
-  void add_tightest(const ModelResult& model, const SpecResult& spec, std::size_t verdict) {
+  void add_tightest(const verbs::ModelResult& model, const SpecResult& spec, std::size_t verdict) {
     const Tightest tightest = find_tightest(model.automaton, spec, options_);
     std::string text = tightest.condition.empty() ? "no resilience condition: " + tightest.reason
                                                   : "holds down to " + tightest.condition;
@@ -92,7 +92,7 @@ class Extras {
     tell("under {}:\n{}", shown.condition, to_table(model.automaton, *shown.result.counterexample));
   }
 
-  void add_certificate(const ModelResult& model, const SpecResult& spec, std::size_t verdict) {
+  void add_certificate(const verbs::ModelResult& model, const SpecResult& spec, std::size_t verdict) {
     const std::filesystem::path path = is_one_file(*extras_.certificate)
                                            ? *extras_.certificate
                                            : *extras_.certificate / (model.label + "-" + spec.spec + ".smt2");
@@ -105,11 +105,12 @@ class Extras {
       std::filesystem::remove(path, error);  // one of an earlier call proves nothing any more
       return;
     }
-    write_text(path, std::get<Certificate>(outcome).smt2);
+    experiment::write_text(path, std::get<Certificate>(outcome).smt2);
     tell("certificate: {}\n", path.string());
   }
 
-  std::variant<Certificate, NoCertificate> certificate_of(const ModelResult& model, const SpecResult& spec) const {
+  std::variant<Certificate, NoCertificate> certificate_of(const verbs::ModelResult& model,
+                                                          const SpecResult& spec) const {
     if (spec.verdict == Verdict::kViolated) return NoCertificate{"violated, as the counterexample's replay shows"};
     if (spec.verdict == Verdict::kUnknown) return NoCertificate{"undecided"};
     if (options_.is_over()) return NoCertificate{"out of time"};
@@ -122,17 +123,18 @@ class Extras {
 
   const VerifyExtras& extras_;
   const VerifyOptions& options_;
-  Listener& listener_;
+  verbs::Listener& listener_;
   VerbResult& result_;
   std::size_t first_ = 0;  // verdict of the model
 };
 
 }  // namespace
 
-void check_extras(const VerifyExtras& extras, const std::vector<ModelResult>& models, const VerifyOptions& options) {
+void check_extras(const VerifyExtras& extras, const std::vector<verbs::ModelResult>& models,
+                  const VerifyOptions& options) {
   if (!extras.certificate || !is_one_file(*extras.certificate)) return;
   std::size_t specifications = 0;
-  for (const ModelResult& model : models)
+  for (const verbs::ModelResult& model : models)
     specifications += options.specs.empty() ? model.automaton.specifications.size() : options.specs.size();
   if (specifications != 1)
     throw InputError("--certificate", "",
@@ -140,12 +142,12 @@ void check_extras(const VerifyExtras& extras, const std::vector<ModelResult>& mo
                                  specifications, extras.certificate->string()));
 }
 
-void add_extras(const VerifyExtras& extras, const std::vector<ModelResult>& models, const VerifyOptions& options,
-                Listener& listener, VerbResult& result) {
+void add_extras(const VerifyExtras& extras, const std::vector<verbs::ModelResult>& models, const VerifyOptions& options,
+                verbs::Listener& listener, VerbResult& result) {
   VerifyOptions plain = options;
   plain.resilience.reset();  // the models have it already
   Extras all(extras, plain, listener, result);
-  for (const ModelResult& model : models) all.add(model);
+  for (const verbs::ModelResult& model : models) all.add(model);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

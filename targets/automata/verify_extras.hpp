@@ -8,7 +8,7 @@
 #include "verbs/command/listener.hpp"
 #include "verbs/verify/verify_models.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct VerifyExtras {
   bool vacuity = false;
@@ -20,12 +20,13 @@ struct VerifyExtras {
 };
 
 // Throws InputError when the certificates of several specifications are to go into one file. Before any work.
-void check_extras(const VerifyExtras& extras, const std::vector<ModelResult>& models, const VerifyOptions& options);
+void check_extras(const VerifyExtras& extras, const std::vector<verbs::ModelResult>& models,
+                  const VerifyOptions& options);
 
 // Tells what was found, and adds it to the notes and facts of `result`, which to_verb_result made of the
 // same models. Changes no verdict, and ends with the options' end and stop. Throws EnvironmentError when a certificate
 // cannot be written.
-void add_extras(const VerifyExtras& extras, const std::vector<ModelResult>& models, const VerifyOptions& options,
-                Listener& listener, VerbResult& result);
+void add_extras(const VerifyExtras& extras, const std::vector<verbs::ModelResult>& models, const VerifyOptions& options,
+                verbs::Listener& listener, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -6,7 +6,7 @@
 #include "explain/explanation.hpp"
 #include "verbs/command/command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct ExplainedTrace {
   const world::Trace* trace = nullptr;
@@ -25,4 +25,4 @@ std::string replay_command(const Command& command, const std::vector<std::filesy
 // Leaves out the traces of real nodes, which have no texts until they are replayed.
 ExplainedTraces explain_counterexamples(const Command& command, const VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

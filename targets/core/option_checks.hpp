@@ -6,7 +6,7 @@
 
 #include <CLI/CLI.hpp>
 
-namespace parley::cli {
+namespace parley::targets {
 
 // A number in that range; CLI::Range lets through what is not a number.
 inline CLI::Validator number_within(double least, double most, const std::string& what = "a number") {
@@ -55,4 +55,4 @@ inline bool was_given(const CLI::App& verb, const std::string& option) {
   return verb.get_option_no_throw(option) != nullptr && verb.count(option) > 0;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

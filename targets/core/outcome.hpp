@@ -8,7 +8,7 @@
 #include "targets/core/explained.hpp"
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct VerbOutcome {
   enum class Listing : std::uint8_t {
@@ -49,4 +49,4 @@ inline VerbOutcome only_status(int status) {
   return {.listing = VerbOutcome::Listing::kNothing, .finally = [status](int) { return status; }};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

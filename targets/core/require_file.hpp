@@ -5,11 +5,11 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 inline void require_file(const std::filesystem::path& file) {
   if (std::error_code absent; !exists(file, absent))
     throw InputError(file.string(), "", "expected a readable file, found none");
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -15,43 +15,43 @@
 #include "verbs/driver/suspects.hpp"
 #include "verbs/driver/totals.hpp"
 
-namespace parley::driver {
+namespace parley::targets {
 namespace {
 
 constexpr std::string_view kUsualStem = "attack-counterexample";
 
-bool runs_programs(const cli::Experiment& experiment) {
+bool runs_programs(const Experiment& experiment) {
   return experiment.protocol == foreign::kProtocolName;
 }
 
-Example example_of(Cause cause, bool is_violation, cli::VerbResult found) {
-  const auto kept = std::make_shared<const cli::VerbResult>(std::move(found));
+driver::Example example_of(driver::Cause cause, bool is_violation, VerbResult found) {
+  const auto kept = std::make_shared<const VerbResult>(std::move(found));
   const auto present = [kept](const std::string& stem) {
-    cli::VerbResult shown = *kept;
+    VerbResult shown = *kept;
     shown.traces.front().name = stem + ".trace.jsonl";
     if (stem != kUsualStem)
-      for (cli::KeptFile& file : shown.files) file.name = stem + file.name.substr(file.name.find('.'));
+      for (experiment::KeptFile& file : shown.files) file.name = stem + file.name.substr(file.name.find('.'));
     return shown;
   };
   return {std::move(cause), is_violation, present};
 }
 
-Example early_example(const std::string& property, world::Trace trace, bool is_violation) {
-  Cause cause = is_violation ? cause_of_steps(property, trace) : Cause{property};
-  cli::VerbResult found;
+driver::Example early_example(const std::string& property, world::Trace trace, bool is_violation) {
+  driver::Cause cause = is_violation ? explain::cause_of_steps(property, trace) : driver::Cause{property};
+  VerbResult found;
   found.traces.push_back({"", std::move(trace), is_violation});
   return example_of(std::move(cause), is_violation, std::move(found));
 }
 
-Batch batch_of(cli::VerbResult result, std::span<const PropertyInfo> properties) {
-  Batch batch;
+driver::Batch batch_of(VerbResult result, std::span<const PropertyInfo> properties) {
+  driver::Batch batch;
   batch.spent.runs = static_cast<std::uint64_t>(result.metrics["runs"]);
   if (result.metrics.contains("effort")) batch.spent.effort = result.metrics["effort"];
-  batch.ending = Ending::kUndecided;
+  batch.ending = driver::Ending::kUndecided;
   if (result.details.contains("scope")) {
     nlohmann::json& limits = result.details["scope"]["limits"];
     const auto name = limits.at(0).at("name").get<std::string>();
-    batch.ending = name == faults::campaign::kEndedBySuspect ? std::nullopt : std::optional(ending_named(name));
+    batch.ending = name == faults::campaign::kEndedBySuspect ? std::nullopt : std::optional(driver::ending_named(name));
     limits.erase(0);
   }
   if (result.traces.empty()) {
@@ -63,7 +63,7 @@ Batch batch_of(cli::VerbResult result, std::span<const PropertyInfo> properties)
   batch.result.metrics = result.metrics;
   batch.result.facts = result.facts;
   batch.result.details["scope"] = result.details["scope"];
-  Cause cause = cause_of_finding(result, properties);
+  driver::Cause cause = explain::cause_of_finding(result, properties);
   batch.example = example_of(std::move(cause), true, std::move(result));
   return batch;
 }
@@ -72,16 +72,16 @@ Batch batch_of(cli::VerbResult result, std::span<const PropertyInfo> properties)
 constexpr double kEffortOfExplaining = 1;
 
 // The search has counted the run, and its own scope and gaps cover it.
-Batch batch_of_settled(cli::VerbResult result, std::span<const PropertyInfo> properties) {
-  cli::hosted_protocol()->confirm(result);
-  Batch batch{.spent = {0, result.metrics["effort"]}};
+driver::Batch batch_of_settled(VerbResult result, std::span<const PropertyInfo> properties) {
+  verbs::hosted_protocol()->confirm(result);
+  driver::Batch batch{.spent = {0, result.metrics["effort"]}};
   batch.result.verdicts = result.verdicts;
   for (const char* name :
        {"effort", "steps", "longest_run", "undecided_runs", "first_violation_run", "recorded_events", "shrunk_events"})
     if (result.metrics.contains(name)) batch.result.metrics[name] = result.metrics[name];
   if (result.traces.empty()) return batch;
   batch.spent.effort += kEffortOfExplaining;
-  Cause cause = cause_of_finding(result, properties);
+  driver::Cause cause = explain::cause_of_finding(result, properties);
   result.details.erase("undelivered_kinds");
   batch.example = example_of(std::move(cause), true, std::move(result));
   return batch;
@@ -89,14 +89,17 @@ Batch batch_of_settled(cli::VerbResult result, std::span<const PropertyInfo> pro
 
 // Shrinking keeps only the property, so it can turn a new stall into one that the campaign has or accepts. The run is
 // then reported as it was found.
-void undo_slip(world::Trace unshrunk, const Job& job, Batch& batch) {
-  const Cause& shrunk = batch.example->cause;
-  if (!shrunk.needs.contains(kNothingElse) || shrunk.property != unshrunk.violation || !job.is_old(shrunk)) return;
+void undo_slip(world::Trace unshrunk, const driver::Job& job, driver::Batch& batch) {
+  const driver::Cause& shrunk = batch.example->cause;
+  if (!shrunk.needs.contains(driver::kNothingElse) || shrunk.property != unshrunk.violation || !job.is_old(shrunk))
+    return;
   batch.spent.effort += kEffortOfExplaining;
-  LookOfStall look = look_of_stall(unshrunk);
-  const auto is_kept = [&](const std::string& need) { return need != kNothingElse && shrunk.needs.contains(need); };
+  explain::LookOfStall look = explain::look_of_stall(unshrunk);
+  const auto is_kept = [&](const std::string& need) {
+    return need != driver::kNothingElse && shrunk.needs.contains(need);
+  };
   if (!look.names_places || std::ranges::any_of(look.cause.needs, is_kept)) return;
-  cli::VerbResult found;
+  VerbResult found;
   found.verdicts = batch.result.verdicts;
   found.lines = {"the counterexample violates " + unshrunk.violation,
                  "it is not shrunk, because shorter runs stall in another way"};
@@ -104,44 +107,46 @@ void undo_slip(world::Trace unshrunk, const Job& job, Batch& batch) {
   batch.example = example_of(std::move(look.cause), true, std::move(found));
 }
 
-Suspect suspect_of(cli::SuspectedRun run, std::uint32_t patience, std::span<const PropertyInfo> properties) {
-  LookOfStall look = look_of_stall(run.trace);
+driver::Suspect suspect_of(verbs::SuspectedRun run, std::uint32_t patience, std::span<const PropertyInfo> properties) {
+  explain::LookOfStall look = explain::look_of_stall(run.trace);
   const std::uint32_t processes = run.trace.experiment.value("n", 0U);
   const std::string text = fmt::format("a stall of {} that is not confirmed; {}", look.cause.property, look.text);
   run.trace.violation.clear();
   const auto present = [text, trace = std::move(run.trace)](const std::string& stem) {
-    cli::VerbResult shown;
+    VerbResult shown;
     shown.lines.push_back(fmt::format("{}: {}", stem, text));
     shown.traces.push_back({stem + ".trace.jsonl", trace, false});
     return shown;
   };
-  const auto settle = [settle_run = std::move(run.settle), properties](const Suspect::IsAlike& is_alike,
+  const auto settle = [settle_run = std::move(run.settle), properties](const driver::Suspect::IsAlike& is_alike,
                                                                        const std::function<bool()>& is_over) {
-    std::optional<cli::VerbResult> result =
-        settle_run([&](const world::Trace& shorter) { return is_alike(look_of_stall(shorter).cause); }, is_over);
-    return result ? batch_of_settled(*std::move(result), properties) : Batch{.ending = Ending::kInterrupt};
+    std::optional<VerbResult> result = settle_run(
+        [&](const world::Trace& shorter) { return is_alike(explain::look_of_stall(shorter).cause); }, is_over);
+    return result ? batch_of_settled(*std::move(result), properties)
+                  : driver::Batch{.ending = driver::Ending::kInterrupt};
   };
   return {{std::move(look.cause), false, present}, look.names_places, patience, processes, settle};
 }
 
-Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const cli::OneAttack& attack,
-                 const Job& job) {
+driver::Batch run_search(const Experiment& experiment, VerbOptions verb, const OneAttack& attack,
+                         const driver::Job& job) {
   const bool is_measured = runs_programs(experiment);  // nothing that Parley can count tells their CPU time
-  CpuClock cpu;
+  support::CpuClock cpu;
   const double begun = cpu.read();
   double counted = begun;
   std::vector<bool> told;
-  cli::AttackControl control{job.budget.seconds.value_or(0), &steady_seconds};
+  verbs::AttackControl control{job.budget.seconds.value_or(0), &support::steady_seconds};
   // One clock serves both limits: it shows the effort, or the same share of it as has passed of the time.
-  const auto effort_clock = [&, start = steady_seconds()] {
-    const double share = job.budget.seconds ? (steady_seconds() - start) / std::max(1e-3, *job.budget.seconds) : 0;
+  const auto effort_clock = [&, start = support::steady_seconds()] {
+    const double share =
+        job.budget.seconds ? (support::steady_seconds() - start) / std::max(1e-3, *job.budget.seconds) : 0;
     return std::max(cpu.read(), begun + share * *job.budget.effort);
   };
   if (is_measured && job.budget.effort) control = {*job.budget.effort, effort_clock};
   constexpr double kOvertime = 5;  // times the effort; a limit on the time gets none
   if (!job.budget.seconds) control.overtime_seconds = kOvertime * control.seconds;
   control.advanced = [&](std::uint64_t runs, double effort, const std::vector<bool>& reached) {
-    Features features;
+    driver::Features features;
     told.resize(std::max(told.size(), reached.size()));
     for (std::uint32_t index = 0; index < reached.size(); ++index)
       if (reached[index] && !told[index]) features.push_back(index);
@@ -158,12 +163,12 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
   control.undecided = [&](const std::string& property, world::Trace trace) {
     job.keep(early_example(property, std::move(trace), false));
   };
-  const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
+  const std::span<const PropertyInfo> properties = verbs::find_protocol(experiment).properties;
   double shrinking = 0;
   const std::uint32_t patience = job.suspects != nullptr ? job.suspects->patience() : 0;
   if (faults::hosted_keeps_nodes) {
     control.shrunk = [&](double effort) { shrinking = effort; };
-    control.suspected = [&](cli::SuspectedRun run) {
+    control.suspected = [&](verbs::SuspectedRun run) {
       job.suspects->add(suspect_of(std::move(run), patience, properties));
     };
     if (job.suspects != nullptr)
@@ -174,9 +179,9 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
   if (job.number > 0) verb.seed = Rng::stream(verb.seed, job.number).below(1'000'000'000);
   verb.runs = job.budget.runs;
   verb.effort = job.budget.effort;
-  cli::VerbResult result = attack(experiment, verb);
-  if (const cli::HostedProtocol* hosted = cli::hosted_protocol()) hosted->confirm(result);
-  Batch batch = batch_of(std::move(result), properties);
+  VerbResult result = attack(experiment, verb);
+  if (const verbs::HostedProtocol* hosted = verbs::hosted_protocol()) hosted->confirm(result);
+  driver::Batch batch = batch_of(std::move(result), properties);
   if (faults::hosted_keeps_nodes && batch.example) batch.spent.effort += shrinking + kEffortOfExplaining;
   if (unshrunk && batch.example) undo_slip(*std::move(unshrunk), job, batch);
   if (is_measured) batch.spent.effort = cpu.read() - begun;
@@ -185,24 +190,24 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
 
 }  // namespace
 
-Route search_route(const cli::Experiment& experiment, const cli::VerbOptions& verb, const cli::OneAttack& attack) {
-  Route route;
+driver::Route search_route(const Experiment& experiment, const VerbOptions& verb, const OneAttack& attack) {
+  driver::Route route;
   route.is_search = true;
-  const bool lacks_branches = runs_programs(experiment) || (cli::hosted_protocol() != nullptr &&
-                                                            cli::probe_of(experiment.protocol).probe == nullptr);
+  const bool lacks_branches = runs_programs(experiment) || (verbs::hosted_protocol() != nullptr &&
+                                                            modules::probe_of(experiment.protocol).probe == nullptr);
   route.features = lacks_branches ? "types of message" : "branches and kinds of message";
   route.shrinking_effort = runs_programs(experiment) || faults::hosted_keeps_nodes ? 0
-                           : cli::hosted_protocol() != nullptr                     ? 2
+                           : verbs::hosted_protocol() != nullptr                   ? 2
                                                                                    : 0.25;
-  const cli::Experiment first = experiment.attacked().front();
+  const Experiment first = experiment.attacked().front();
   std::vector<std::string> checked;
-  for (const PropertyInfo& property : find_protocol(experiment).properties) {
+  for (const PropertyInfo& property : verbs::find_protocol(experiment).properties) {
     if (!first.properties.empty() && std::ranges::count(first.properties, property.name) == 0) continue;
     checked.emplace_back(property.name);
     if (property.kind != PropertyKind::kSometimes) route.separable.emplace(property.name);
   }
-  route.run = [=](const Job& job) {
-    cli::Experiment asked = experiment;
+  route.run = [=](const driver::Job& job) {
+    Experiment asked = experiment;
     std::vector<std::string> names = checked;
     if (std::erase_if(names, [&](const std::string& name) { return job.unchecked.contains(name); }) > 0)
       asked.properties = asked.attack.properties = names;
@@ -211,14 +216,13 @@ Route search_route(const cli::Experiment& experiment, const cli::VerbOptions& ve
   return route;
 }
 
-Budget search_budget(const cli::Experiment& experiment, const cli::VerbOptions& verb,
-                     std::optional<double> time_limit) {
+driver::Budget search_budget(const Experiment& experiment, const VerbOptions& verb, std::optional<double> time_limit) {
   constexpr double kShareOfTimeout = 0.9;  // the rest is for shrinking and for the report
   if (runs_programs(experiment) && (verb.runs || verb.effort)) return {verb.runs, verb.effort};
   if (verb.runs || verb.effort || time_limit) return {verb.runs, verb.effort, time_limit};
   if (runs_programs(experiment)) return {.seconds = experiment.parameters().json().value("time_limit", 1.0)};
-  if (verb.timeout_seconds == 0) return {.effort = cli::kDefaultEffort};
-  return {.seconds = kShareOfTimeout * std::max(1e-3, cli::seconds_left().value_or(verb.timeout_seconds))};
+  if (verb.timeout_seconds == 0) return {.effort = verbs::kDefaultEffort};
+  return {.seconds = kShareOfTimeout * std::max(1e-3, experiment::seconds_left().value_or(verb.timeout_seconds))};
 }
 
-}  // namespace parley::driver
+}  // namespace parley::targets

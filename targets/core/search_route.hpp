@@ -4,19 +4,19 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/driver/route.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 using OneAttack = std::function<VerbResult(const Experiment&, const VerbOptions&)>;
 
-}  // namespace parley::cli
+}  // namespace parley::targets
 
-namespace parley::driver {
+namespace parley::targets {
 
 // The effort of a protocol is counted, so a seed repeats on any machine. That of other programs is their CPU time.
-Route search_route(const cli::Experiment& experiment, const cli::VerbOptions& verb, const cli::OneAttack& attack);
+driver::Route search_route(const Experiment& experiment, const VerbOptions& verb, const OneAttack& attack);
 
 // --budget, --effort and --time-limit, or else the default of the experiment's kind.
-Budget search_budget(const cli::Experiment& experiment, const cli::VerbOptions& verb,
-                     std::optional<double> time_limit = {});
+driver::Budget search_budget(const Experiment& experiment, const VerbOptions& verb,
+                             std::optional<double> time_limit = {});
 
-}  // namespace parley::driver
+}  // namespace parley::targets

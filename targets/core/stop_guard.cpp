@@ -6,10 +6,10 @@
 
 #include "experiment/interrupt.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
-StopGuard::StopGuard(const Command& command, Listener& listener, std::string verb, std::string property,
-                     const std::stop_token& stop) {
+targets::StopGuard(const Command& command, verbs::Listener& listener, std::string verb, std::string property,
+                   const std::stop_token& stop) {
   result_.verb = std::move(verb);
   result_.file = command.files.front().string();
   result_.seed = command.seed.value_or(1);
@@ -34,12 +34,12 @@ void StopGuard::update(const std::function<void(VerbResult&)>& change) {
   change(result_);
 }
 
-void StopGuard::give_up(Listener& listener) {
+void StopGuard::give_up(verbs::Listener& listener) {
   for (PropertyVerdict& verdict : result_.verdicts)
     if (verdict.verdict == Verdict::kUnknown && verdict.note.empty())
-      verdict.note = seconds_left().value_or(1) <= 0 ? "timeout" : "interrupted";
+      verdict.note = experiment::seconds_left().value_or(1) <= 0 ? "timeout" : "interrupted";
   for (PropertyVerdict& verdict : result_.verdicts) verdict.strength = Strength::kProved;  // it guards only solvers
   listener.give_up(result_);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -9,13 +9,13 @@
 #include "experiment/result.hpp"
 #include "verbs/command/listener.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // If the guard still lives one second after the stop request, it gives its result to Listener::give_up().
 class StopGuard {
  public:
   // The result begins with one unknown verdict, of `property`.
-  StopGuard(const Command& command, Listener& listener, std::string verb, std::string property,
+  StopGuard(const Command& command, verbs::Listener& listener, std::string verb, std::string property,
             const std::stop_token& stop);
 
   // The program does not end while `change` runs.
@@ -24,11 +24,11 @@ class StopGuard {
   void dismiss() { thread_ = {}; }
 
  private:
-  void give_up(Listener& listener);
+  void give_up(verbs::Listener& listener);
 
   std::mutex mutex_;
   VerbResult result_;
   std::jthread thread_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

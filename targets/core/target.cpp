@@ -5,9 +5,9 @@
 #include "experiment/machine.hpp"
 #include "targets/core/require_file.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
-VerbOutcome Target::run(Listener& listener, const std::atomic<bool>& stop) const {
+VerbOutcome Target::run(verbs::Listener& listener, const std::atomic<bool>& stop) const {
   const auto verb = std::ranges::find(verbs_, command_.verb, &Verb::name);
   if (verb != verbs_.end()) return verb->run({command_, stop, listener});
   if (!command_.files.empty()) require_file(command_.files.front());  // or else this target is only a guess
@@ -25,12 +25,12 @@ const std::filesystem::path& file_to_replay(const Command& command, std::string_
 }
 
 void guard_memory(const VerbCall& call) {
-  if (call.listener.owns_program()) end_when_memory_is_full();
+  if (call.listener.owns_program()) experiment::end_when_memory_is_full();
 }
 
 void guard_memory_of_steps(const VerbCall& call) {
   guard_memory(call);
-  if (call.listener.owns_program()) fail_steps_that_overallocate();
+  if (call.listener.owns_program()) experiment::fail_steps_that_overallocate();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

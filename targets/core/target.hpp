@@ -12,7 +12,7 @@ namespace CLI {  // NOLINT(readability-identifier-naming): CLI11's
 class App;
 }
 
-namespace parley::cli {
+namespace parley::targets {
 
 // An input that has been opened for one command.
 class Target {
@@ -29,7 +29,7 @@ class Target {
   const Command& command() const { return command_; }
 
   // Runs the command's verb. Throws InputError and EnvironmentError.
-  VerbOutcome run(Listener& listener, const std::atomic<bool>& stop) const;
+  VerbOutcome run(verbs::Listener& listener, const std::atomic<bool>& stop) const;
 
  private:
   Command command_;
@@ -57,7 +57,7 @@ struct TargetType {
 // The entry point of a target in a plugin.
 template <class Table>
 Target open_in_plugin(Command command) {
-  return plugin<Table>().open(std::move(command));
+  return modules::plugin<Table>().open(std::move(command));
 }
 
 // The file of a verb that replays one `noun`, which has no settings. Throws InputError.
@@ -68,4 +68,4 @@ const std::filesystem::path& file_to_replay(const Command& command, std::string_
 void guard_memory(const VerbCall& call);
 void guard_memory_of_steps(const VerbCall& call);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -10,15 +10,15 @@
 #include "support/place.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::string_view kFirstOrderRunFormat = "parley-pyv-run-2";
 constexpr std::string_view kFirstOrderLassoFormat = "parley-pyv-run-3";  // adds "loop"
 
-first_order::Table read_first_order_values(const faults::Place& list) {
+first_order::Table read_first_order_values(const support::Place& list) {
   first_order::Table values;
-  for (const faults::Place& entry : list.elements()) {
+  for (const support::Place& entry : list.elements()) {
     const bool negative = entry.json().is_number_integer() && !entry.json().is_number_unsigned();
     values.push_back(negative ? entry.json().get<first_order::Value>()
                               : static_cast<first_order::Value>(entry.whole(0)));
@@ -26,14 +26,14 @@ first_order::Table read_first_order_values(const faults::Place& list) {
   return values;
 }
 
-first_order::Run read_first_order_run(const faults::Place& root) {
+first_order::Run read_first_order_run(const support::Place& root) {
   first_order::Run run;
-  for (const faults::Place& size : root.require("universe").elements()) run.universe.push_back(size.whole(0, 100'000));
-  for (const faults::Place& state : root.require("states").elements()) {
+  for (const support::Place& size : root.require("universe").elements()) run.universe.push_back(size.whole(0, 100'000));
+  for (const support::Place& state : root.require("states").elements()) {
     run.states.emplace_back();
-    for (const faults::Place& table : state.elements()) run.states.back().push_back(read_first_order_values(table));
+    for (const support::Place& table : state.elements()) run.states.back().push_back(read_first_order_values(table));
   }
-  for (const faults::Place& step : root.require("steps").elements()) {
+  for (const support::Place& step : root.require("steps").elements()) {
     step.only({"transition", "arguments"});
     run.steps.push_back({step.require("transition").whole(0), read_first_order_values(step.require("arguments"))});
   }
@@ -50,14 +50,14 @@ std::string first_order_run_text(const std::string& model, const std::string& pr
   nlohmann::json document{{"format", kFirstOrderRunFormat}, {"model", model},       {"property", property},
                           {"universe", run.universe},       {"states", run.states}, {"steps", steps}};
   if (run.loop) document.update({{"format", kFirstOrderLassoFormat}, {"loop", *run.loop}});
-  return faults::write_json(document) + "\n";
+  return support::write_json(document) + "\n";
 }
 
 VerbOutcome replay_first_order_run(const VerbCall& call) {
   const std::filesystem::path& file = file_to_replay(call.command, "counterexample");
-  VerbResult result = empty_result("replay", file);
-  const nlohmann::json document = faults::read_json_file(result.file);
-  const faults::Place root(document, result.file);
+  VerbResult result = verbs::empty_result("replay", file);
+  const nlohmann::json document = support::read_json_file(result.file);
+  const support::Place root(document, result.file);
   const bool is_run_1 =
       root.require("format").one_of({"parley-pyv-run-1", kFirstOrderRunFormat, kFirstOrderLassoFormat}) == 0;
   const auto read_model = is_run_1 ? first_order::read_pyv_of_run_1 : first_order::read_pyv;
@@ -76,4 +76,4 @@ VerbOutcome replay_first_order_run(const VerbCall& call) {
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

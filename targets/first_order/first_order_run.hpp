@@ -7,7 +7,7 @@
 #include "models/first_order/run.hpp"
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 inline constexpr std::string_view kFirstOrderRunSuffix = ".pyv-run.json";
 
@@ -17,4 +17,4 @@ std::string first_order_run_text(const std::string& model, const std::string& pr
 // Throws InputError if the file holds no violation.
 VerbOutcome replay_first_order_run(const VerbCall& call);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

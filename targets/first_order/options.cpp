@@ -3,11 +3,11 @@
 #include "targets/core/option_checks.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 void declare_first_order_options(CLI::App& app, Command& command) {
-  app.get_subcommand("verify")->add_flag("--infer", command.own<VerifyCommand>().infer,
+  app.get_subcommand("verify")->add_flag("--infer", command.own<verbs::VerifyCommand>().infer,
                                          "search for the missing invariants of a .pyv model");
 }
 
@@ -32,7 +32,7 @@ bool names_first_order_models(const Command& command) {
   const auto refuse = [&](bool given, const char* option) {
     if (given) throw InputError(option, "", pyv ? "applies only to threshold automata" : "applies only to .pyv models");
   };
-  const VerifyCommand& asked = command.own<VerifyCommand>();
+  const verbs::VerifyCommand& asked = command.own<verbs::VerifyCommand>();
   refuse(!pyv && asked.infer, "--infer");
   refuse(!pyv && asked.depth.has_value(), "--depth");
   refuse(pyv && !asked.resilience.empty(), "--resilience");
@@ -43,4 +43,4 @@ bool names_first_order_models(const Command& command) {
   return pyv;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -6,7 +6,7 @@
 #include "targets/core/target.hpp"
 #include "verbs/conform/first_order/plugin.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Throws InputError if the extension is that of no model format.
 bool is_first_order_model(const std::filesystem::path& file);
@@ -19,8 +19,8 @@ extern const TargetType kFirstOrderTarget;
 // The entry point. Throws InputError.
 Target open_first_order(Command command);
 
-struct FirstOrderPlugin : FirstOrderEngines {
+struct FirstOrderPlugin : verbs::FirstOrderEngines {
   decltype(&open_first_order) open = open_first_order;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

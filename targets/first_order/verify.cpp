@@ -17,7 +17,7 @@
 #include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr double kSecondsPerPyv = 600;
@@ -39,7 +39,7 @@ std::vector<PyvFile> read_pyv_files(const Command& command) {
     file.model = first_order::read_pyv(file.text, file.path);
     const std::vector<std::string> names = first_order::property_names(file.model);
     if (names.empty()) throw InputError(file.path, "", "expected a safety, invariant, theorem or trace, found none");
-    for (const std::string& spec : command.own<VerifyCommand>().specs)
+    for (const std::string& spec : command.own<verbs::VerifyCommand>().specs)
       if (std::ranges::count(names, spec) == 0)
         throw InputError(file.path, "", fmt::format("expected a property such as '{}', found '{}'", names[0], spec));
     files.push_back(std::move(file));
@@ -53,23 +53,24 @@ class PyvVerification {
 
   void verify(PyvFile& file, double seconds, const std::stop_token& stop) {
     first_order::Options options{{deadline_after(seconds), stop, command_.threads, result_.seed},
-                                 command_.own<VerifyCommand>().specs};
-    options.depth = command_.own<VerifyCommand>().depth.value_or(options.depth);
-    options.certificates = !command_.own<VerifyCommand>().certificate.empty();
-    if (command_.own<VerifyCommand>().vacuity) options.vacuity_seconds = seconds;
-    if (command_.own<VerifyCommand>().infer)
+                                 command_.own<verbs::VerifyCommand>().specs};
+    options.depth = command_.own<verbs::VerifyCommand>().depth.value_or(options.depth);
+    options.certificates = !command_.own<verbs::VerifyCommand>().certificate.empty();
+    if (command_.own<verbs::VerifyCommand>().vacuity) options.vacuity_seconds = seconds;
+    if (command_.own<verbs::VerifyCommand>().infer)
       infer(file, {deadline_after(kInferenceShare * seconds), stop, 1, result_.seed});
     const first_order::Report report = first_order::verify(file.model, options);
     for (const std::string& warning : report.warnings) {
-      complain(fmt::format("warning: {}: {}", file.path, warning));
+      support::complain(fmt::format("warning: {}: {}", file.path, warning));
       result_.details["warnings"].push_back(fmt::format("{}: {}", file.path, warning));
     }
     for (const first_order::Finding& finding : report.findings) add(file, finding);
     for (const first_order::Certificate& proof : report.certificates)
-      write(command_.own<VerifyCommand>().certificate / fmt::format("{}-{}.smt2", file.label, proof.name), proof.smt2);
+      write(command_.own<verbs::VerifyCommand>().certificate / fmt::format("{}-{}.smt2", file.label, proof.name),
+            proof.smt2);
     if (options.certificates)
       listener_.tell(fmt::format("certificates: {} in {}\n", report.certificates.size(),
-                                 command_.own<VerifyCommand>().certificate.string()));
+                                 command_.own<verbs::VerifyCommand>().certificate.string()));
   }
 
   VerbOutcome conclude(double seconds) {
@@ -82,8 +83,8 @@ class PyvVerification {
   // A failure is reported at the end, so that it costs no verdict.
   bool write(const std::filesystem::path& path, const std::string& text) {
     try {
-      if (path.extension() == ".pyv" && has_other_text(path, text)) move_aside({path});
-      write_text(path, text);
+      if (path.extension() == ".pyv" && experiment::has_other_text(path, text)) experiment::move_aside({path});
+      experiment::write_text(path, text);
       return true;
     } catch (const EnvironmentError& error) {
       write_error_ = error.what();
@@ -111,7 +112,7 @@ class PyvVerification {
     const std::string stem = (command_.out / (file.label + "-" + finding.property)).string();
     const std::string drawing = stem + ".svg";
     const std::string evidence = stem + std::string(kFirstOrderRunSuffix);
-    move_aside({evidence, drawing});
+    experiment::move_aside({evidence, drawing});
     if (!finding.counterexample) return;
     const first_order::Run& run = *finding.counterexample;
     const first_order::Model& model = finding.extended ? *finding.extended : file.model;
@@ -124,19 +125,19 @@ class PyvVerification {
   }
 
   const Command& command_;
-  Listener& listener_;
-  VerbResult result_ = empty_result(command_);
+  verbs::Listener& listener_;
+  VerbResult result_ = verbs::empty_result(command_);
   std::string write_error_;
 };
 
 VerbOutcome verify_pyv(const VerbCall& call) {
   const Command& command = call.command;
-  keep_freed_memory();
+  verbs::keep_freed_memory();
   names_first_order_models(command);  // refuses the files and options of automata
   const auto elapsed = [begin = std::chrono::steady_clock::now()] {
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   };
-  const StopRelay relay(call.stop);
+  const experiment::StopRelay relay(call.stop);
   std::vector<PyvFile> files = read_pyv_files(command);
   PyvVerification verification(call);
   for (std::size_t i = 0; i < files.size(); ++i) {
@@ -153,4 +154,4 @@ Target open_first_order(Command command) {
   return {std::move(command), kVerbs};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -6,7 +6,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 inline std::uint32_t parse_concurrency(const std::string& text, std::uint32_t nodes) {
   const bool per_node = text.ends_with('n');
@@ -19,4 +19,4 @@ inline std::uint32_t parse_concurrency(const std::string& text, std::uint32_t no
   return count * (per_node ? nodes : 1);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,15 +7,16 @@
 
 namespace parley::foreign {
 
-void report_idle_faults(const Instance& instance, const std::set<std::string_view>& struck, cli::VerbResult& result) {
-  if (exit_status(result) == cli::kExitViolated) return;  // a finding ends the test early
+void report_idle_faults(const Instance& instance, const std::set<std::string_view>& struck, VerbResult& result) {
+  if (experiment::exit_status(result) == experiment::kExitViolated) return;  // a finding ends the test early
   for (const std::string& fault : instance.settings.nemesis) {
     const bool kills = fault.starts_with("kill") || fault == "power";
     if (struck.contains(kills ? std::string_view("kill") : fault)) continue;
     if (fault == "majorities-ring" && struck.contains("partition")) continue;
-    cli::add_missed_faults({fmt::format("--nemesis {} never struck, so the verdicts do not cover it: it affected no {}",
-                                        fault, kills || fault == "pause" ? "node" : "message between nodes")},
-                           result);
+    experiment::add_missed_faults(
+        {fmt::format("--nemesis {} never struck, so the verdicts do not cover it: it affected no {}", fault,
+                     kills || fault == "pause" ? "node" : "message between nodes")},
+        result);
     result.details["faults_never_struck"].push_back(fault);
   }
 }

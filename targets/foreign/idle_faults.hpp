@@ -10,7 +10,7 @@
 namespace parley::foreign {
 
 // `struck` has names of --nemesis. Adds a line for each other fault, and the JSON member "faults_never_struck".
-void report_idle_faults(const Instance& instance, const std::set<std::string_view>& struck, cli::VerbResult& result);
+void report_idle_faults(const Instance& instance, const std::set<std::string_view>& struck, VerbResult& result);
 
 // Names the nodes that were Byzantine in some run.
 void add_byzantine_scope(const std::vector<std::string>& nodes, world::Scope& scope);

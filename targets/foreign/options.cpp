@@ -2,7 +2,7 @@
 
 #include "targets/core/option_checks.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 CLI::Option* add_program_options(CLI::App& verb, ForeignCommand& given, std::optional<std::uint32_t> least_reruns) {
@@ -119,4 +119,4 @@ const TargetType kNodesTarget{
     "--from --strict --nemesis --node-count",
     [](const Command& command) { return !command.own<ForeignCommand>().bin.empty(); }};
 
-}  // namespace parley::cli
+}  // namespace parley::targets

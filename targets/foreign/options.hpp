@@ -4,7 +4,7 @@
 #include "targets/core/target.hpp"
 #include "targets/histories/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct ForeignCommand {
   std::filesystem::path bin;  // empty: none
@@ -48,9 +48,9 @@ extern const TargetType kNodesTarget;
 // The entry point. Throws InputError.
 Target open_nodes(Command command);
 
-struct NodesTarget : Plugin {
+struct NodesTarget : modules::Plugin {
   static constexpr const char* kName = "foreign";
   decltype(&open_nodes) open = open_nodes;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -28,16 +28,16 @@ std::uint64_t parley::faults::outline(const foreign::State& value) {
 namespace parley::foreign {
 namespace {
 
-ErasedConfig configure_foreign(const cli::ConfigSource& source) {
+ErasedConfig configure_foreign(const modules::ConfigSource& source) {
   Settings settings;
-  source.read_parameters(cli::ParameterDescription<Settings>::kType, &settings);
+  source.read_parameters(experiment::ParameterDescription<Settings>::kType, &settings);
   const std::uint32_t clients = settings.concurrency + 1;
   return erase_config<Protocol>(
       {source.n, static_cast<std::uint32_t>(source.t), clients, 0, instance_of(std::move(settings), source.n)});
 }
 
 Program with_tracer(Program program) {
-  program.tracer = cli::installation().modules / "parley-tracer";
+  program.tracer = modules::installation().modules / "parley-tracer";
   if (kHasVirtualTime && exists(program.tracer)) return program;
   throw EnvironmentError(
       "--virtual-time needs a Parley built for x86-64 with libseccomp; test in real time, without it");
@@ -49,15 +49,15 @@ Attachment::Attachment(const Program& program, const Instance& instance)
     : Attachment(instance.settings.traced ? with_tracer(program) : program, instance.roster) {}
 
 void register_protocol() {
-  cli::ProtocolModule described;
+  modules::ProtocolModule described;
   described.table = &TableOf<Protocol>::kTable;
   described.family = kProtocolName;
   described.configure = &configure_foreign;
-  cli::register_module(described);
+  verbs::register_module(described);
 }
 
-Instance instance_of(const cli::Experiment& experiment) {
-  return typed_config<Protocol>(cli::honest_config<Erased>(experiment)).instance;
+Instance instance_of(const Experiment& experiment) {
+  return typed_config<Protocol>(modules::honest_config<Erased>(experiment)).instance;
 }
 
 faults::FaultPlan byzantine_plan(const Instance& instance) {

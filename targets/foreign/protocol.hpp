@@ -17,7 +17,7 @@ namespace parley::foreign {
 void register_protocol();
 
 // Throws InputError.
-Instance instance_of(const cli::Experiment& experiment);
+Instance instance_of(const Experiment& experiment);
 
 // What the faults twins and mutate make of the Byzantine node; empty without them.
 faults::FaultPlan byzantine_plan(const Instance& instance);

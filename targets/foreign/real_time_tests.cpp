@@ -12,7 +12,7 @@
 #include "verbs/replay/read_traces.hpp"
 #include "verbs/test/test_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 bool is_of_real_time(const std::filesystem::path& file) {
@@ -27,10 +27,10 @@ PropertyVerdict verdict_of_reruns(const VerbResult& result) {
   merged.verdicts = {
       {"", Verdict::kHolds, result.seconds, fmt::format("no violation in {} reruns", result.metrics.at("runs"))}};
   for (const PropertyVerdict& one : result.verdicts)
-    merge_verdict(
+    experiment::merge_verdict(
         {"", one.verdict, 0,
          fmt::format("{} is {}{}{}", one.property, to_string(one.verdict), one.note.empty() ? "" : ": ", one.note)},
-        MergedParts::kClaims, merged);
+        experiment::MergedParts::kClaims, merged);
   return merged.verdicts.front();
 }
 
@@ -40,9 +40,9 @@ std::vector<std::filesystem::path> take_real_time_traces(std::vector<std::filesy
   std::vector<std::filesystem::path> traces;
   std::erase_if(files, [&](const std::filesystem::path& given) {
     const std::size_t before = traces.size();
-    std::ranges::copy_if(is_directory(given) ? findings_below(given, ".trace.jsonl") : std::vector{given},
+    std::ranges::copy_if(is_directory(given) ? experiment::findings_below(given, ".trace.jsonl") : std::vector{given},
                          std::back_inserter(traces), is_of_real_time);
-    return traces.size() > before && (!is_directory(given) || findings_below(given, ".scenario").empty());
+    return traces.size() > before && (!is_directory(given) || experiment::findings_below(given, ".scenario").empty());
   });
   return traces;
 }
@@ -50,15 +50,15 @@ std::vector<std::filesystem::path> take_real_time_traces(std::vector<std::filesy
 VerbResult test_real_time_traces(const Command& command, const std::vector<std::filesystem::path>& traces,
                                  const foreign::Program& program, const std::atomic<bool>& stop) {
   constexpr std::uint64_t kReruns = 3;
-  if (command.own<TestCommand>().strict || !command.settings.empty())
+  if (command.own<verbs::TestCommand>().strict || !command.settings.empty())
     throw InputError(traces.front().string(), "",
                      "expected no --strict or --set: a run in real time has no fixed steps");
   driver::Plan plan{.budget = {command.runs, command.effort}, .stop = &stop};
   if (!command.runs && !command.effort) plan.budget.runs = kReruns;
-  VerbResult all = empty_result(command.verb, traces.front());
+  VerbResult all = verbs::empty_result(command.verb, traces.front());
   for (const std::filesystem::path& file : traces) {
     const world::Trace trace = world::read_trace(file);
-    const Experiment experiment = experiment_of(trace, file);
+    const Experiment experiment = verbs::experiment_of(trace, file);
     foreign::RealTimeRoute reruns(experiment, program, 0, stop);
     const VerbResult one = run_in_memory(reruns.repeating(trace.seed), plan);
     all.verdicts.emplace_back(verdict_of_reruns(one)).property = file;
@@ -66,11 +66,11 @@ VerbResult test_real_time_traces(const Command& command, const std::vector<std::
     all.metrics["runs"] += one.metrics.at("runs");
     all.seconds += one.seconds;
   }
-  add_scope({{{"plan", "those of each trace"}},
-             {{"others", "all others"}},
-             {{"reruns", "reruns in real time are not exact, so a rare bug needs a larger --budget"}}},
-            all);
+  experiment::add_scope({{{"plan", "those of each trace"}},
+                         {{"others", "all others"}},
+                         {{"reruns", "reruns in real time are not exact, so a rare bug needs a larger --budget"}}},
+                        all);
   return all;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -4,7 +4,7 @@
 #include "net/foreign/node_process.hpp"
 #include "verbs/command/command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Those among the command's files and folders. Leaves in `files` what may hold scenarios.
 std::vector<std::filesystem::path> take_real_time_traces(std::vector<std::filesystem::path>& files);
@@ -13,4 +13,4 @@ std::vector<std::filesystem::path> take_real_time_traces(std::vector<std::filesy
 VerbResult test_real_time_traces(const Command& command, const std::vector<std::filesystem::path>& traces,
                                  const foreign::Program& program, const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -4,7 +4,7 @@
 
 namespace parley::foreign {
 
-void add_reason(const WorkloadMonitor& monitor, const std::vector<std::string>& lines, cli::VerbResult& result) {
+void add_reason(const WorkloadMonitor& monitor, const std::vector<std::string>& lines, VerbResult& result) {
   result.lines.insert(result.lines.end(), lines.begin(), lines.end());
   if (!lines.empty()) result.details["reason"] = lines;
   if (!monitor.broken().contains(property::kIsolation)) return;

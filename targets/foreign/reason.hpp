@@ -7,6 +7,6 @@
 namespace parley::foreign {
 
 // Adds the lines, also as the JSON member "reason", and the monitor's "anomalies" of transactions.
-void add_reason(const WorkloadMonitor& monitor, const std::vector<std::string>& lines, cli::VerbResult& result);
+void add_reason(const WorkloadMonitor& monitor, const std::vector<std::string>& lines, VerbResult& result);
 
 }  // namespace parley::foreign

@@ -5,7 +5,7 @@
 
 #include "explain/views/curves.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 class RunPlots {
@@ -36,8 +36,8 @@ class RunPlots {
     for (const foreign::RecordedCall& call : record_.calls)
       while (decades.back() < ms_of(call)) decades.push_back(10 * decades.back());
     const double no_reply = 10 * decades.back();
-    chart::CurveChart plot = frame({"Latency", "ms"});
-    plot.y_axis = chart::axis_of({decades.front(), 2 * no_reply, true}, decades);
+    explain::chart::CurveChart plot = frame({"Latency", "ms"});
+    plot.y_axis = explain::chart::axis_of({decades.front(), 2 * no_reply, true}, decades);
     plot.y_axis->ticks.push_back({no_reply, "no reply"});
     for (const Series& series : series_) {
       plot.curves.push_back({.name = series.name, .colour = series.colour, .is_scatter = true});
@@ -50,10 +50,10 @@ class RunPlots {
   std::string rate() const {
     const std::size_t bins = std::clamp<std::size_t>(record_.calls.size() / 25, 2, 60);
     const double width = seconds_ / static_cast<double>(bins);
-    chart::CurveChart plot = frame({"Requests per second"});
+    explain::chart::CurveChart plot = frame({"Requests per second"});
     double most = 0;
     for (const Series& series : series_) {
-      chart::Curve curve{series.name, series.colour};
+      explain::chart::Curve curve{series.name, series.colour};
       for (std::size_t bin = 0; bin < bins; ++bin) curve.points.push_back({{(static_cast<double>(bin) + 0.5) * width}});
       for (const foreign::RecordedCall* call : series.calls) {
         const auto bin = static_cast<std::size_t>(seconds_at(call->answered.value_or(call->asked)) / width);
@@ -61,7 +61,7 @@ class RunPlots {
       }
       plot.curves.push_back(std::move(curve));
     }
-    plot.y_axis = chart::axis_of({0, 1.1 * most});
+    plot.y_axis = explain::chart::axis_of({0, 1.1 * most});
     return section(plot, "rate");
   }
 
@@ -76,17 +76,17 @@ class RunPlots {
     return static_cast<double>(std::clamp(time, begin_, record_.end) - begin_) / 1e6;
   }
 
-  chart::CurveChart frame(const chart::Quantity& value) const {
-    chart::CurveChart plot{.value = value, .x = {"Time", "s"}, .is_timeline = true};
-    plot.x_axis = chart::axis_of({0, seconds_});
+  explain::chart::CurveChart frame(const explain::chart::Quantity& value) const {
+    explain::chart::CurveChart plot{.value = value, .x = {"Time", "s"}, .is_timeline = true};
+    plot.x_axis = explain::chart::axis_of({0, seconds_});
     for (const foreign::FaultSpan& fault : record_.faults)
       plot.spans.push_back(
           {seconds_at(fault.from), seconds_at(fault.until), fault.text.substr(0, fault.text.find(':')), fault.text});
     return plot;
   }
 
-  static std::string section(const chart::CurveChart& plot, const std::string& file) {
-    return "<h2>" + plot.value.label() + "</h2>" + chart::figure(chart::draw_curves(plot), file);
+  static std::string section(const explain::chart::CurveChart& plot, const std::string& file) {
+    return "<h2>" + plot.value.label() + "</h2>" + explain::chart::figure(explain::chart::draw_curves(plot), file);
   }
 
   const foreign::RunRecord& record_;
@@ -102,4 +102,4 @@ std::string run_plots(const foreign::RunRecord& record, const foreign::Instance&
   return plots.latency() + plots.rate();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

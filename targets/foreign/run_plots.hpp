@@ -3,9 +3,9 @@
 
 #include "targets/foreign/figures/record.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Sections for page_html(). REQUIRES: the record has a call.
 std::string run_plots(const foreign::RunRecord& record, const foreign::Instance& instance);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -11,7 +11,7 @@
 #include "targets/foreign/run_plots.hpp"
 #include "targets/histories/anomaly_page.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 std::string run_summary(const foreign::Instance& instance, const VerbResult& result,
@@ -24,15 +24,16 @@ std::string run_summary(const foreign::Instance& instance, const VerbResult& res
       fmt::format("Nodes: {}. Faults: {}{}. Seed {}.", fmt::join(nodes, ", "), fmt::join(settings.nemesis, ", "),
                   settings.nemesis.empty() ? "none" : "", result.seed);
   if (instance.has_transactions()) text += fmt::format(" Models: {}.", fmt::join(settings.consistency_models, ", "));
-  std::string html = "<p class=dim>" + escape_html(text) + "</p><p>";
-  for (const KeptTrace& kept : result.traces)
-    html += fmt::format("<a href=\"{}\">Step through the messages</a>&emsp;", viewer_name(kept.name));
+  std::string html = "<p class=dim>" + explain::escape_html(text) + "</p><p>";
+  for (const experiment::KeptTrace& kept : result.traces)
+    html += fmt::format("<a href=\"{}\">Step through the messages</a>&emsp;", explain::viewer_name(kept.name));
   for (const std::string& file : saved_files)
-    html += fmt::format("<a href=\"./{}\">{}</a>&emsp;", escape_html(file),
-                        file.ends_with(".html") ? "Step through the messages" : escape_html(file));
-  for (const KeptFile& kept : result.files) html += fmt::format("<a href=\"{0}\">{0}</a>&emsp;", kept.name);
-  const nlohmann::json object = to_json(result);
-  return frame_html(object) + html + "<a href=\"nodes/\">The nodes' logs</a></p>" + verdict_table({object});
+    html += fmt::format("<a href=\"./{}\">{}</a>&emsp;", explain::escape_html(file),
+                        file.ends_with(".html") ? "Step through the messages" : explain::escape_html(file));
+  for (const experiment::KeptFile& kept : result.files) html += fmt::format("<a href=\"{0}\">{0}</a>&emsp;", kept.name);
+  const nlohmann::json object = experiment::to_json(result);
+  return explain::frame_html(object) + html + "<a href=\"nodes/\">The nodes' logs</a></p>" +
+         explain::verdict_table({object});
 }
 
 }  // namespace
@@ -49,14 +50,14 @@ void add_run_report(const foreign::RunRecord& record, const foreign::Instance& i
   std::string body = run_summary(instance, result, saved_files);
   if (result.details.contains("anomalies")) body += anomalies_html(result.details.at("anomalies"));
   if (!result.lines.empty())
-    body += "<pre style=\"white-space:pre-wrap\">" + escape_html(fmt::format("{}", fmt::join(result.lines, "\n"))) +
-            "</pre>\n";
+    body += "<pre style=\"white-space:pre-wrap\">" +
+            explain::escape_html(fmt::format("{}", fmt::join(result.lines, "\n"))) + "</pre>\n";
   if (!record.calls.empty()) body += run_plots(record, instance);
   body += "<h2>Figures</h2><table style=\"width:auto\">\n";
   for (const auto& [name, value] : result.metrics)
     body += fmt::format("<tr><td>{}<td class=number>{:.{}f}\n", name, value, value == std::floor(value) ? 0 : 2);
   const std::string title = std::filesystem::path(result.file).filename().string() + ": " + instance.settings.workload;
-  result.files.push_back({"run.html", page_html(title, body + "</table>\n")});
+  result.files.push_back({"run.html", explain::page_html(title, body + "</table>\n")});
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -4,10 +4,10 @@
 #include "experiment/result.hpp"
 #include "targets/foreign/figures/record.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Adds run.html and, unless the record is empty, the figures and history.edn.
 void add_run_report(const foreign::RunRecord& record, const foreign::Instance& instance, VerbResult& result,
                     const std::vector<std::string>& saved_files = {});
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -21,7 +21,7 @@
 #include "verbs/replay/read_traces.hpp"
 #include "verbs/sweep/sweep_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 std::uint32_t concurrency_of(const ForeignCommand& given, bool deterministic) {
@@ -132,8 +132,8 @@ Experiment experiment_from(const Command& command, const ForeignCommand& given, 
     document["attack"].erase("max_steps");  // the campaign measures what the nodes need
   }
   add_variants_of(given, instance, document);
-  Experiment experiment = parse_experiment_text(document.dump(), given.bin, command.settings);
-  find_protocol(experiment).validate(experiment);
+  Experiment experiment = experiment::parse_experiment_text(document.dump(), given.bin, command.settings);
+  verbs::find_protocol(experiment).validate(experiment);
   return experiment;
 }
 
@@ -144,7 +144,7 @@ foreign::Program program_from(const Command& command, const ForeignCommand& give
   const bool is_here = !given.bin.has_parent_path() && std::filesystem::is_regular_file(given.bin);
   return {is_here ? "." / given.bin : given.bin,
           given.arguments,
-          installation().data / "python",
+          modules::installation().data / "python",
           logs,
           given.log_sends,
           given.log_receipts};
@@ -172,25 +172,25 @@ void note_unused_options(const ForeignCommand& given, VerbResult& result) {
       {"--max-writes-per-key", given.max_writes_per_key && given.workload != "kafka"}};
   for (const auto& [name, is_unused] : options)
     if (is_unused)
-      add_ignored_setting(fmt::format("{} has no effect on the workload {}", name, given.workload), result);
+      experiment::add_ignored_setting(fmt::format("{} has no effect on the workload {}", name, given.workload), result);
 }
 
 // The time limit may be a budget, which a resumed campaign can change.
-Campaigns::Subject subject_of(const Experiment& experiment) {
+verbs::Campaigns::Subject subject_of(const Experiment& experiment) {
   nlohmann::json document = experiment.document;
   for (const char* name : {"time_limit", "nemesis_interval"}) document["parameters"].erase(name);
   return {experiment.file.filename(), {{"the choice of nodes, workload and faults", document.dump()}}};
 }
 
 // None if the program asks for virtual time.
-std::optional<VerbResult> attack_by_the_clock(Campaigns& campaigns, const Experiment& experiment,
+std::optional<VerbResult> attack_by_the_clock(verbs::Campaigns& campaigns, const Experiment& experiment,
                                               const VerbOptions& options, foreign::RealTimeRoute& runs) {
   try {
     const driver::Budget budget{options.effort ? options.runs : options.runs.value_or(experiment.attacked().size()),
                                 options.effort};
     VerbResult result = campaigns.run(runs.beginning_with(options.seed), budget, subject_of(experiment));
     runs.conclude(result);
-    if (campaigns.command().own<AttackCommand>().keep_going && !options.runs && !options.effort)
+    if (campaigns.command().own<verbs::AttackCommand>().keep_going && !options.runs && !options.effort)
       result.lines.emplace_back("--keep-going needs --budget or --effort in real time, where the default is one run");
     return result;
   } catch (const foreign::WantsExtension&) {
@@ -206,18 +206,18 @@ VerbOutcome attack_program(const VerbCall& call) {
   for (const std::string& setting : command.settings)
     if (!setting.starts_with("attack/max_steps=") && !setting.starts_with("attack/crashes="))
       throw InputError("--set", setting, "expected attack/max_steps or attack/crashes with --bin");
-  if (command.own<AttackCommand>().conform)
+  if (command.own<verbs::AttackCommand>().conform)
     throw InputError("command line", "--bin", "expected no --conform, which reads the states of C++ code");
   command.files = {given.bin};
   command.program = program_words(given);
   const Experiment first = experiment_from(command, given, given.virtual_time);
-  Campaigns& campaigns = call.listener.open_campaigns(command, stop);
+  verbs::Campaigns& campaigns = call.listener.open_campaigns(command, stop);
   const foreign::Program program = program_from(campaigns.command(), given);
   // Said before a run removes the logs of the last one.
   if (!given.virtual_time && program.path.has_parent_path() && !exists(program.path))
     throw EnvironmentError(fmt::format("node {} cannot start: {}: No such file or directory",
                                        foreign::instance_of(first).roster.node_name(0), program.path.string()));
-  VerbOptions options = verb_options(command, first, stop);
+  VerbOptions options = verbs::verb_options(command, first, stop);
   if (!options.runs) options.runs = given.test_count;
   foreign::RealTimeRoute real_time(first, program, given.reruns, stop);
   std::optional<VerbResult> result;
@@ -228,19 +228,19 @@ VerbOutcome attack_program(const VerbCall& call) {
     const auto attack = [&](const Experiment& asked, const VerbOptions& verb) {
       return foreign::attack_in_virtual_time(asked, verb, attachment);
     };
-    result = campaigns.run(driver::search_route(experiment, options, attack),
-                           driver::search_budget(experiment, options), subject_of(first));
-    if (command.own<AttackCommand>().time_limit && (options.runs || options.effort))
-      add_ignored_setting("in virtual time, --budget and --effort replace --time-limit", *result);
+    result =
+        campaigns.run(search_route(experiment, options, attack), search_budget(experiment, options), subject_of(first));
+    if (command.own<verbs::AttackCommand>().time_limit && (options.runs || options.effort))
+      experiment::add_ignored_setting("in virtual time, --budget and --effort replace --time-limit", *result);
     if (given.log_sends || given.log_receipts)
-      add_ignored_setting("--log-net-send and --log-net-recv apply only in real time", *result);
+      experiment::add_ignored_setting("--log-net-send and --log-net-recv apply only in real time", *result);
     if (given.latency_dist != ForeignCommand{}.latency_dist || given.nemesis_interval)
-      add_ignored_setting("--latency-dist and --nemesis-interval apply only in real time", *result);
+      experiment::add_ignored_setting("--latency-dist and --nemesis-interval apply only in real time", *result);
   }
   note_unused_options(given, *result);
   result->file = given.bin;
   result->seed = options.seed;
-  settle_result(command, *result);
+  verbs::settle_result(command, *result);
   add_run_report(real_time.last, foreign::instance_of(first), *result, campaigns.files());
   if (given.log_stderr) print_logs(program, foreign::instance_of(first).roster);
   result->lines.push_back("standard error of the nodes: " + program.logs.string());
@@ -248,7 +248,7 @@ VerbOutcome attack_program(const VerbCall& call) {
 }
 
 VerbOutcome attack_nodes(const VerbCall& call) {
-  if (call.command.own<AttackCommand>().from.empty()) {
+  if (call.command.own<verbs::AttackCommand>().from.empty()) {
     foreign::register_protocol();
     return attack_program(call);
   }
@@ -262,8 +262,8 @@ VerbOutcome replay_program(const VerbCall& call) {
   foreign::register_protocol();
   if (!command.settings.empty()) throw InputError("command line", "--bin", "expected no --set with replay");
   const std::filesystem::path& file = command.files.front();
-  const world::Trace trace = read_traces(command.files).trace;
-  const Experiment experiment = experiment_of(trace, file);
+  const world::Trace trace = verbs::read_traces(command.files).trace;
+  const Experiment experiment = verbs::experiment_of(trace, file);
   if (experiment.protocol != foreign::kProtocolName)
     throw InputError(file.string(), "line 1", "expected a counterexample of attack --bin");
   const foreign::Instance instance = foreign::instance_of(experiment);
@@ -315,8 +315,8 @@ VerbOutcome run_with_nodes(const Command& command, const NodeVerb& verb) {
     };
   };
   VerbOutcome outcome = verb(attach, [&](VerbResult& result) {
-    for (const KeptTrace& kept : result.traces)
-      foreign::explain_trace(experiment_of(kept.trace, result.file), kept.trace, *attachment, result);
+    for (const experiment::KeptTrace& kept : result.traces)
+      foreign::explain_trace(verbs::experiment_of(kept.trace, result.file), kept.trace, *attachment, result);
   });
   if (!outcome.explained) outcome.explained = explain_counterexamples(command, outcome.result);  // while the nodes run
   return outcome;
@@ -325,13 +325,13 @@ VerbOutcome run_with_nodes(const Command& command, const NodeVerb& verb) {
 Target open_nodes(Command command) {
   static constexpr Target::Verb kVerbs[] = {
       {"attack", attack_nodes}, {"replay", replay_program}, {"test", test_program}};
-  if (ranks() != nullptr)
+  if (experiment::ranks() != nullptr)
     throw InputError("command line", "--bin",
                      "expected one process, not several MPI ranks, which would share the nodes' logs; give each job "
                      "its own --seed and --out");
-  if (!command.own<SweepCommand>().only.empty()) throw InputError("command line", "--bin", "expected no --only");
+  if (!command.own<verbs::SweepCommand>().only.empty()) throw InputError("command line", "--bin", "expected no --only");
   command.program = program_words(command.own<ForeignCommand>());
   return {std::move(command), kVerbs};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -4,7 +4,7 @@
 #include "targets/foreign/options.hpp"
 #include "targets/protocol/scenarios/verbs.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 using NodeVerb = std::function<VerbOutcome(const AttachNodes&, const ExplainNodes&)>;
 
@@ -15,4 +15,4 @@ struct ForeignPlugin : NodesTarget {
   decltype(&run_with_nodes) run = run_with_nodes;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

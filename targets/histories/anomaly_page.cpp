@@ -5,7 +5,7 @@
 
 #include "explain/views/html.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::string_view kAnomalyStyle = R"(<style>
@@ -26,14 +26,14 @@ border-top:10px solid var(--edge)}
 </style>)";
 
 std::string escaped_text(const nlohmann::json& text) {
-  return escape_html(text.get_ref<const std::string&>());
+  return explain::escape_html(text.get_ref<const std::string&>());
 }
 
 std::string transaction_box(const nlohmann::json& anomaly, const std::string& name) {
   const nlohmann::json& transaction = anomaly.at("transactions").at(name);
   std::string steps;
   for (const nlohmann::json& step : transaction.at("steps")) steps += "<code>" + escaped_text(step) + "</code>";
-  return fmt::format("<div class=txn><b>{}</b> <span class=dim>{}</span><br>{}</div>\n", escape_html(name),
+  return fmt::format("<div class=txn><b>{}</b> <span class=dim>{}</span><br>{}</div>\n", explain::escape_html(name),
                      escaped_text(transaction.at("origin")), steps);
 }
 
@@ -71,4 +71,4 @@ std::string anomalies_html(const nlohmann::json& anomalies) {
   return html;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

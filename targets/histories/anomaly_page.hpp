@@ -6,9 +6,9 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Sections for page_html(). `anomalies` is from txn::anomalies_to_json().
 std::string anomalies_html(const nlohmann::json& anomalies);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

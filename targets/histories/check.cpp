@@ -24,7 +24,7 @@
 #include "targets/histories/anomaly_page.hpp"
 #include "targets/histories/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // An EDN register's strings are stored with their quotes, which a shell removes, and its nil as the empty text.
@@ -84,13 +84,13 @@ class HistoryChecks {
         check_file(path);
       } catch (const InputError& error) {
         if (command_.files.size() == 1) throw;
-        complain(error.what());
+        support::complain(error.what());
         result_.verdicts.push_back({property_of(path, "linearizability"), Verdict::kUnknown, 0, error.what()});
         has_bad_file = true;
       }
     }
     VerbOutcome outcome = told(std::move(result_));
-    if (has_bad_file) outcome.finally = [](int) { return kExitUnusable; };
+    if (has_bad_file) outcome.finally = [](int) { return experiment::kExitUnusable; };
     return outcome;
   }
 
@@ -138,7 +138,7 @@ class HistoryChecks {
     refuse_isolation_options(path);
     if (options_.initial) options_.initial = as_in_history(command_.own<CheckCommand>().initial, file.operations);
     const history::KvVerdict found = history::check_keys(history::split_by_key(file.operations), options_);
-    PropertyVerdict verdict = linearizability_verdict(found, options_);
+    PropertyVerdict verdict = deploy::linearizability_verdict(found, options_);
     const auto count = [&](history::Outcome outcome) {
       return static_cast<std::size_t>(std::ranges::count(file.operations, outcome, &history::KvOperation::outcome));
     };
@@ -222,8 +222,9 @@ class HistoryChecks {
     const nlohmann::json all = txn::anomalies_to_json(recorded, anomalies);
     for (const nlohmann::json& anomaly : all)
       result_.details["anomalies"].emplace_back(anomaly)["property"] = property_of(path, verdict.property);
-    verdict.evidence = keep(fresh_name(path) + ".html",
-                            page_html(path.filename().string() + " violates " + verdict.property, anomalies_html(all)));
+    verdict.evidence =
+        keep(fresh_name(path) + ".html",
+             explain::page_html(path.filename().string() + " violates " + verdict.property, anomalies_html(all)));
     return text + "page: " + verdict.evidence + '\n';
   }
 
@@ -236,17 +237,17 @@ class HistoryChecks {
     const history::Violation violation = history::minimize_violation(key, options_);
     const std::string name = fresh_name(path);
     verdict.evidence = keep(name + ".history.jsonl", history::to_json_lines(violation.operations));
-    return fmt::format("{}\ncounterexample: {}\ntimeline: {}\n", timeline_text(violation), verdict.evidence,
-                       keep(name + ".html", timeline_html(violation, path.filename().string())));
+    return fmt::format("{}\ncounterexample: {}\ntimeline: {}\n", explain::timeline_text(violation), verdict.evidence,
+                       keep(name + ".html", explain::timeline_html(violation, path.filename().string())));
   }
 
   const Command& command_;
   const IsolationOptions& isolation_ = command_.own<IsolationOptions>();
   const std::atomic<bool>& stop_;
-  Listener& listener_;
+  verbs::Listener& listener_;
   history::CheckOptions options_;
   std::chrono::steady_clock::time_point begin_;  // of the work for the next verdict
-  VerbResult result_ = empty_result(command_);
+  VerbResult result_ = verbs::empty_result(command_);
   std::set<std::string> names_;
 };
 
@@ -262,4 +263,4 @@ Target open_histories(Command command) {
   return {std::move(command), kVerbs};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -8,9 +8,9 @@
 #include "checker/history/kv_history.hpp"
 #include "targets/histories/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 std::optional<history::HistoryFile> read_history_until(const std::filesystem::path& path,
                                                        const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -2,7 +2,7 @@
 
 #include "targets/core/option_checks.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 void declare_history_options(CLI::App& app, Command& command) {
@@ -29,4 +29,4 @@ std::vector<std::string> add_isolation_options(CLI::App& verb, IsolationOptions&
   return {models->delimiter(',')->allow_extra_args(false)->get_name(), unwritten->get_name()};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -6,7 +6,7 @@
 
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct CheckCommand {
   std::string initial;  // the value that keys start with, or "any"
@@ -27,9 +27,9 @@ extern const TargetType kHistoryTarget;
 // The entry point. Throws InputError.
 Target open_histories(Command command);
 
-struct HistoriesPlugin : Plugin {
+struct HistoriesPlugin : modules::Plugin {
   static constexpr const char* kName = "histories";
   decltype(&open_histories) open = open_histories;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -14,21 +14,21 @@
 #include "targets/specs/follow_in_spec.hpp"
 #include "verbs/conform/safety_monitor.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::uint64_t kDefaultSample = 100;
 
 struct RunsToCheck {
   std::size_t count = 0;
-  specs::RunSource events;
+  mappings::RunSource events;
   FunctionRef<world::Trace(std::size_t run)> trace;
   FunctionRef<void(VerbResult&)> add_violations;  // of the protocol's own safety properties
   std::string gap = {};                           // why these are not all the runs that were asked for
 };
 
 void check_module_name(const std::filesystem::path& file) {
-  if (file.extension() != ".tla" || !specs::is_identifier("M" + file.stem().string()))
+  if (file.extension() != ".tla" || !mappings::is_identifier("M" + file.stem().string()))
     throw InputError(file.string(), "", "expected a TLA+ module, in a file such as Paxos.tla");
 }
 
@@ -43,9 +43,9 @@ class TlaCheck {
     spec_text_ = support::read_text_file(job_.spec, 16);
     if (!job_.class_path.empty()) return;
     job_.follow = [listener = context.listener, told = std::set<std::string>()](const auto&... given) mutable {
-      finite::FollowedRuns found = plugin<SpecsPlugin>().follow(given..., listener);
+      finite::FollowedRuns found = modules::plugin<SpecsPlugin>().follow(given..., listener);
       for (const std::string& warning : found.warnings)
-        if (told.insert(warning).second) complain("warning: " + warning);
+        if (told.insert(warning).second) support::complain("warning: " + warning);
       return found;
     };
     if (const char* path = secure_getenv("PARLEY_TLC")) job_.class_path = path;  // for its folders of modules
@@ -53,7 +53,7 @@ class TlaCheck {
 
   VerbOutcome run(const RunsToCheck& runs) {
     if (job_.mapping.empty()) return write_skeleton(runs);
-    const specs::Validation found = validate_runs(job_, runs.count, runs.events);
+    const mappings::Validation found = mappings::validate_runs(job_, runs.count, runs.events);
     result.metrics.insert({{"runs", runs.count},
                            {"conforming_runs", found.accepted},
                            {"rejected_runs", found.rejected},
@@ -89,19 +89,20 @@ class TlaCheck {
   VerbOutcome write_skeleton(const RunsToCheck& runs) {
     const std::string spec = job_.spec.stem().string();
     const std::filesystem::path module = context_.command.out / (spec + "Trace.tla");
-    const specs::TlaOutline outline = specs::outline_of_module(spec_text_);
-    write_events(job_, 0, runs.count, runs.events);
-    result.facts["events"] = (job_.folder / specs::kEventsFile).string();
-    for (const KeptFile& file : {KeptFile{spec + "Trace.tla", skeleton_module(spec + "Trace", spec, outline)},
-                                 KeptFile{spec + "Trace.cfg", skeleton_config(outline)}})
+    const mappings::TlaOutline outline = mappings::outline_of_module(spec_text_);
+    mappings::write_events(job_, 0, runs.count, runs.events);
+    result.facts["events"] = (job_.folder / mappings::kEventsFile).string();
+    for (const experiment::KeptFile& file :
+         {experiment::KeptFile{spec + "Trace.tla", mappings::skeleton_module(spec + "Trace", spec, outline)},
+          experiment::KeptFile{spec + "Trace.cfg", mappings::skeleton_config(outline)}})
       if (!std::filesystem::exists(context_.command.out / file.name)) result.files.push_back(file);
     add_verdict(Verdict::kUnknown,
                 fmt::format("complete the trace module {}, and name it with --mapping", module.string()));
     return {result};
   }
 
-  VerbOutcome reject(const RunsToCheck& runs, const specs::Validation& found) {
-    const specs::Rejection& rejection = *found.earliest;
+  VerbOutcome reject(const RunsToCheck& runs, const mappings::Validation& found) {
+    const mappings::Rejection& rejection = *found.earliest;
     if (!rejection.step) {
       runs.add_violations(result);
       rejection.broken.empty() ? add_verdict(Verdict::kUnknown, "no state satisfies TraceInit")
@@ -114,8 +115,8 @@ class TlaCheck {
     trace.violation.clear();
     trace.failure.reset();
     trace.loop_from = trace.repeats_from = std::nullopt;
-    const Experiment experiment = experiment_of(trace, result.file);
-    if (world::is_terse(trace)) find_protocol(experiment).complete(experiment, trace, SIZE_MAX);
+    const Experiment experiment = verbs::experiment_of(trace, result.file);
+    if (world::is_terse(trace)) verbs::find_protocol(experiment).complete(experiment, trace, SIZE_MAX);
     const world::TraceStep& step = trace.steps.back();
     const std::string event = fmt::format("p{} handles the {}", step.process,
                                           step.kind == world::EventKind::kDeliver ? "message" : name_of(step.kind));
@@ -135,7 +136,7 @@ class TlaCheck {
   }
 
   const SpecContext& context_;
-  specs::TlcJob job_;
+  mappings::TlcJob job_;
   std::string spec_text_;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
 };
@@ -145,29 +146,31 @@ VerbOutcome conform_recorded_run(const SpecContext& context) {
   if (command.runs || !command.settings.empty())
     throw InputError(command.files.front().string(), "", "expected an experiment with --runs or --set, found a trace");
   TlaCheck check(context);
-  const FoundTrace found = read_traces(command.files);
+  const verbs::FoundTrace found = verbs::read_traces(command.files);
   const Experiment experiment = context.prepare(found.trace);
   check.result.seed = found.trace.seed;
-  tell_what_is_left_out(found, check.result);
+  verbs::tell_what_is_left_out(found, check.result);
   const auto add_violations = [&](VerbResult& result) {
-    for (const PropertyVerdict& verdict : safety_findings(experiment, found.trace)) result.verdicts.push_back(verdict);
+    for (const PropertyVerdict& verdict : verbs::safety_findings(experiment, found.trace))
+      result.verdicts.push_back(verdict);
   };
-  return check.run({1, [&](std::size_t, specs::EventSink sink) { for_each_event(experiment, found.trace, sink); },
-                    [&](std::size_t) { return found.trace; }, add_violations,
-                    found.trace.failure ? "the handler of the last step did not return" : ""});
+  return check.run(
+      {1, [&](std::size_t, mappings::EventSink sink) { mappings::for_each_event(experiment, found.trace, sink); },
+       [&](std::size_t) { return found.trace; }, add_violations,
+       found.trace.failure ? "the handler of the last step did not return" : ""});
 }
 
 VerbOutcome conform_sample(const SpecContext& context) {
   const Command& command = context.command;
   if (command.files.size() > 1) throw InputError(command.files[1].string(), "", "expected one experiment at a time");
   TlaCheck check(context);
-  const Experiment given = read_experiment(command.files.front(), command.settings);
+  const Experiment given = experiment::read_experiment(command.files.front(), command.settings);
   const std::vector<Experiment> instances = given.is_plain || given.is_study ? std::vector{given} : given.attacked();
-  const AdaptCampaign adapt = context.prepare(instances.front());
-  refuse_missing_links(find_protocol(given), given);
-  VerbOptions options = verb_options(command, given, context.stop);
+  const verbs::AdaptCampaign adapt = context.prepare(instances.front());
+  verbs::refuse_missing_links(verbs::find_protocol(given), given);
+  VerbOptions options = verbs::verb_options(command, given, context.stop);
   options.runs = command.runs.value_or(kDefaultSample);
-  const specs::CampaignSample sample(instances.front(), options, adapt);
+  const mappings::CampaignSample sample(instances.front(), options, adapt);
   const faults::Coverage& coverage = sample.campaign().coverage;
   VerbResult& result = check.result;
   result.seed = options.seed;
@@ -187,7 +190,7 @@ VerbOutcome conform_sample(const SpecContext& context) {
   if (sample.size() < options.runs)
     gap = coverage.failed_runs > 0 ? fmt::format("a handler did not return in {} others", coverage.failed_runs)
                                    : "the campaign ended early";
-  return check.run({sample.size(), [&](std::size_t run, specs::EventSink sink) { sample.for_each_event(run, sink); },
+  return check.run({sample.size(), [&](std::size_t run, mappings::EventSink sink) { sample.for_each_event(run, sink); },
                     [&](std::size_t run) { return sample.trace(run); }, add_violations, gap});
 }
 
@@ -197,4 +200,4 @@ VerbOutcome check_against_tla(const SpecContext& context) {
   return context.command.files.front().extension() == ".json" ? conform_sample(context) : conform_recorded_run(context);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

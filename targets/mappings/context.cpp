@@ -4,7 +4,7 @@
 #include "targets/foreign/protocol.hpp"
 #include "verbs/conform/conform_trace.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 template <VerbOutcome (*kVerb)(const SpecContext&)>
@@ -13,34 +13,34 @@ VerbOutcome in_context(const VerbCall& call) {
   const auto verb = [&](const AttachNodes& attach, const ExplainNodes& explain_nodes) {
     return kVerb({call.command, call.command.own<SpecCommand>(), call.stop, attach, explain_nodes, &call.listener});
   };
-  return call.command.program.empty() ? verb({}, {}) : plugin<ForeignPlugin>().run(call.command, verb);
+  return call.command.program.empty() ? verb({}, {}) : modules::plugin<ForeignPlugin>().run(call.command, verb);
 }
 
 }  // namespace
 
 VerbResult SpecContext::empty_result() const {
-  return cli::empty_result(command);
+  return verbs::empty_result(command);
 }
 
-AdaptCampaign SpecContext::prepare(const Experiment& experiment) const {
+verbs::AdaptCampaign SpecContext::prepare(const Experiment& experiment) const {
   if (experiment.is_plain || experiment.is_study)
     throw InputError(experiment.file.string(), "", "expected a protocol, found a study or a plain model");
   if (!attach && experiment.protocol == foreign::kProtocolName)
     throw InputError(experiment.file.string(), "", "expected --bin PROGRAM, because the nodes are other programs");
-  return attach ? attach(experiment, verb_options(command, experiment, stop)) : nullptr;
+  return attach ? attach(experiment, verbs::verb_options(command, experiment, stop)) : nullptr;
 }
 
 Experiment SpecContext::prepare(const world::Trace& trace) const {
   if (!attach && trace.protocol == foreign::kProtocolName)
     throw InputError(command.files.front().string(), "", "a trace never names a program to run; add --bin PROGRAM");
-  Experiment experiment = experiment_of(trace, command.files.front());
+  Experiment experiment = verbs::experiment_of(trace, command.files.front());
   prepare(experiment);
-  check_processes(trace, experiment, find_protocol(experiment));
+  verbs::check_processes(trace, experiment, verbs::find_protocol(experiment));
   return experiment;
 }
 
 VerbOutcome SpecContext::departure(VerbResult result, const std::string& requirement, explain::Section section) const {
-  const KeptTrace& kept = result.traces.front();
+  const experiment::KeptTrace& kept = result.traces.front();
   result.verdicts.front().evidence = (command.out / kept.name).string();
   ExplainedTrace explained = explain_file(command, kept.trace, {command.out / kept.name}, "");
   explain::Explanation& explanation = explained.explanation;
@@ -62,4 +62,4 @@ Target open_mapping(Command command) {
   return {std::move(command), kVerbs};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -6,7 +6,7 @@
 #include "verbs/replay/read_traces.hpp"
 #include "verbs/test/engines.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 inline constexpr std::string_view kConformanceVerdict = "conformance";
 
@@ -16,11 +16,11 @@ struct SpecContext {
   const std::atomic<bool>& stop;
   AttachNodes attach = {};  // empty without --bin
   ExplainNodes explain_nodes = {};
-  Listener* listener = nullptr;  // for what a specification prints
+  verbs::Listener* listener = nullptr;  // for what a specification prints
 
   VerbResult empty_result() const;
   // Starts the nodes, if they are other programs. Throws InputError unless the experiment has a protocol to run.
-  AdaptCampaign prepare(const Experiment& experiment) const;
+  verbs::AdaptCampaign prepare(const Experiment& experiment) const;
   // The same for the experiment of the command's trace.
   Experiment prepare(const world::Trace& trace) const;
   // With the result's only trace, whose last step is where the code leaves the specification.
@@ -31,4 +31,4 @@ VerbOutcome export_run(const SpecContext& context);
 VerbOutcome follow_model_traces(const SpecContext& context);
 VerbOutcome check_against_tla(const SpecContext& context);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -5,7 +5,7 @@
 #include "targets/mappings/protocol_values.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 constexpr std::uint64_t kEventsVersion = 1;
@@ -32,7 +32,7 @@ class EventRecorder {
  public:
   EventRecorder(const typename P::Config& config, const ProcessSet& correct) : world_(config, correct) {}
 
-  Value header(const cli::Experiment& experiment) const {
+  Value header(const Experiment& experiment) const {
     Value faulty{Value::Kind::kSet};
     for (ProcessId id; id.value < world_.size(); ++id.value)
       if (!world_.correct().contains(id)) faulty.items.push_back(Value::number(id.value));
@@ -105,7 +105,7 @@ class EventRecorder {
 };
 
 template <Process P>
-void record_steps(const cli::Experiment& experiment, const typename P::Config& config, const world::Trace& trace,
+void record_steps(const Experiment& experiment, const typename P::Config& config, const world::Trace& trace,
                   EventSink sink) {
   EventRecorder<P> recorder(config, world::correct_in(trace, process_count(config)));
   sink(recorder.header(experiment));
@@ -114,13 +114,13 @@ void record_steps(const cli::Experiment& experiment, const typename P::Config& c
 }
 
 // What the steps amount to is left aside, so that only a step can diverge.
-void require_replay(const cli::Experiment& experiment, world::Trace trace) {
+void require_replay(const Experiment& experiment, world::Trace trace) {
   trace.violation.clear();
   trace.failure.reset();
   trace.loop_from.reset();
   trace.repeats_from.reset();
   trace.owed_from.reset();
-  for (const cli::PropertyVerdict& verdict : cli::find_protocol(experiment).replay(experiment, trace).verdicts)
+  for (const PropertyVerdict& verdict : verbs::find_protocol(experiment).replay(experiment, trace).verdicts)
     if (verdict.property == "replay" ||
         (verdict.property == kHandlersReturn.name && verdict.verdict == Verdict::kViolated))
       throw InputError(experiment.file.string(), "", "expected a run of this code, but " + verdict.note);
@@ -128,15 +128,15 @@ void require_replay(const cli::Experiment& experiment, world::Trace trace) {
 
 }  // namespace
 
-void for_each_event(const cli::Experiment& experiment, const world::Trace& trace, EventSink sink) {
+void for_each_event(const Experiment& experiment, const world::Trace& trace, EventSink sink) {
   require_replay(experiment, trace);
-  const faults::MixedConfig<Erased> config = cli::mixed_config<Erased>(experiment);
+  const faults::MixedConfig<Erased> config = modules::mixed_config<Erased>(experiment);
   if (world::is_of_protocol_alone(trace)) return record_steps<Erased>(experiment, config.honest, trace, sink);
   record_steps<WithFaults>(experiment, config, trace, sink);
 }
 
-void for_each_event(const cli::Experiment& experiment, const ErasedConfig& config,
-                    const faults::campaign::RecordedRun& run, EventSink sink) {
+void for_each_event(const Experiment& experiment, const ErasedConfig& config, const faults::campaign::RecordedRun& run,
+                    EventSink sink) {
   const faults::MixedConfig<Erased> mixed(config, run.setup.plan);
   EventRecorder<WithFaults> recorder(mixed, WithFaults::correct(mixed));
   sink(recorder.header(experiment));
@@ -144,4 +144,4 @@ void for_each_event(const cli::Experiment& experiment, const ErasedConfig& confi
     sink(recorder.apply(run.log.recording.events[at], run.log.items[at].time / faults::campaign::kTick));
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -6,24 +6,24 @@
 #include "targets/mappings/events.hpp"
 #include "targets/mappings/itf.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 VerbOutcome export_run(const SpecContext& context) {
   const Command& command = context.command;
-  const FoundTrace found = read_traces(command.files);
+  const verbs::FoundTrace found = verbs::read_traces(command.files);
   const Experiment experiment = context.prepare(found.trace);
   const bool is_itf = context.given.format == "itf";
   std::filesystem::path name = command.files.front().stem();
   if (name.extension() == ".trace") name = name.stem();
-  const std::filesystem::path file = command.out / (name += is_itf ? specs::kItfExtension : ".events.jsonl");
+  const std::filesystem::path file = command.out / (name += is_itf ? mappings::kItfExtension : ".events.jsonl");
   std::ofstream out;
-  specs::ItfWriter itf(out);
-  specs::for_each_event(experiment, found.trace, [&](const specs::Value& event) {
+  mappings::ItfWriter itf(out);
+  mappings::for_each_event(experiment, found.trace, [&](const mappings::Value& event) {
     if (event.field("step") == nullptr) {  // the trace has replayed, so an earlier export may go
-      write_text(file, "");
+      experiment::write_text(file, "");
       out.open(file);
     }
-    is_itf ? itf.add(event) : void(out << to_json_text(event) << '\n');
+    is_itf ? itf.add(event) : void(out << mappings::to_json_text(event) << '\n');
   });
   if (is_itf) itf.finish(found.trace.loop_from);
   if (!out.flush()) throw EnvironmentError("cannot write " + file.string());
@@ -32,8 +32,8 @@ VerbOutcome export_run(const SpecContext& context) {
   result.metrics["steps"] = static_cast<double>(found.trace.steps.size());
   result.facts["export"] = file.string();
   if (found.trace.failure) result.lines.emplace_back("the last step is left out, because its handler did not return");
-  tell_what_is_left_out(found, result);
+  verbs::tell_what_is_left_out(found, result);
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

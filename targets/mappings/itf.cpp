@@ -4,7 +4,7 @@
 
 #include "support/json_text.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 // Removes the entry if there is no value.
@@ -22,11 +22,11 @@ void set_entry(Value& map, const Value& key, const Value* value) {
 }  // namespace
 
 ItfTrace parse_itf(std::string_view text, const std::string& file) {
-  const nlohmann::json document = faults::parse_json(text, file);
-  const faults::Place root(document, file);
-  const faults::Place states = root.require("states");
+  const nlohmann::json document = support::parse_json(text, file);
+  const support::Place root(document, file);
+  const support::Place states = root.require("states");
   ItfTrace trace{file, {}};
-  for (const faults::Place& state : states.elements()) {
+  for (const support::Place& state : states.elements()) {
     Value& variables = trace.states.emplace_back();
     for (const auto& [name, value] : state.members())
       if (name != "#meta") variables.add(name, read_itf_value(value));
@@ -34,7 +34,7 @@ ItfTrace parse_itf(std::string_view text, const std::string& file) {
   if (trace.states.empty()) states.fail("expected at least one state");
   if (!document.contains("params")) return trace;
   // Only the initial state has to give the parameters.
-  for (const faults::Place& name : root.require("params").elements()) {
+  for (const support::Place& name : root.require("params").elements()) {
     const Value* given = trace.states.front().field(name.text());
     if (given == nullptr) name.fail("expected a parameter that the first state has");
     for (Value& state : trace.states)
@@ -66,4 +66,4 @@ void ItfWriter::finish(std::optional<std::uint64_t> loop_from) {
   out_ << "}\n";
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

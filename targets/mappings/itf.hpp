@@ -6,7 +6,7 @@
 
 #include "targets/mappings/value.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 inline constexpr std::string_view kItfExtension = ".itf.json";
 
@@ -34,4 +34,4 @@ class ItfWriter {
   std::size_t count_ = 0;
 };
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -8,7 +8,7 @@
 #include "support/replace.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 constexpr std::size_t kNowhere = std::string_view::npos;
@@ -168,4 +168,4 @@ bool is_identifier(std::string_view text) {
          std::ranges::all_of(text, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; });
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

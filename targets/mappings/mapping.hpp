@@ -5,7 +5,7 @@
 
 #include "checker/scenario/scenario.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 // A `for` or `if` before a line. The texts contain references, such as $vote[$n].
 struct Qualifier {
@@ -43,4 +43,4 @@ std::size_t find_outside(std::string_view text, std::string_view wanted);
 // Letters, digits and underscores, beginning with a letter.
 bool is_identifier(std::string_view text);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -9,15 +9,15 @@
 #include "targets/mappings/context.hpp"
 #include "targets/mappings/script.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::string_view kDepartureName = "test-departure";
 
 // What comes before the steps, so that the scenario of a departure stands alone.
-std::string preamble_of(const LoadedScenario& loaded) {
+std::string preamble_of(const verbs::LoadedScenario& loaded) {
   using scenario::Action;
-  scenario::Scenario whole{"", settings_for(loaded.experiment.document, {})};
+  scenario::Scenario whole{"", verbs::settings_for(loaded.experiment.document, {})};
   if (const auto plan = loaded.experiment.document.find("faults"); plan != loaded.experiment.document.end())
     whole.steps.push_back({.action = Action::kSet, .text = "faults=" + plan->dump(-1, ' ', true)});
   whole.steps.push_back({Action::kScripted});
@@ -37,7 +37,7 @@ bool fits_every_state(const scenario::Term& pattern, bool is_whole = true) {
 
 struct Departure {
   std::string trace_file;
-  specs::ScriptLine line;
+  mappings::ScriptLine line;
   std::string scenario;  // up to that line
   VerbResult result;
   Experiment experiment;
@@ -47,7 +47,7 @@ class ModelTraceTest {
  public:
   explicit ModelTraceTest(const SpecContext& context)
       : context_(context),
-        mapping_(specs::parse_mapping(support::read_text_file(context.given.mapping, 16), context.given.mapping)) {
+        mapping_(mappings::parse_mapping(support::read_text_file(context.given.mapping, 16), context.given.mapping)) {
     declare(mapping_.declarations);
   }
 
@@ -56,7 +56,7 @@ class ModelTraceTest {
     const auto begin = std::chrono::steady_clock::now();
     for (const std::filesystem::path& file : files) {
       if (context_.stop.load() || (departure_ && is_violation(*departure_))) break;
-      play(specs::parse_itf(support::read_text_file(file, kMostMib), file.string()));
+      play(mappings::parse_itf(support::read_text_file(file, kMostMib), file.string()));
     }
     VerbResult result = context_.empty_result();
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
@@ -77,22 +77,22 @@ class ModelTraceTest {
   void declare(const scenario::Scenario& declarations) {
     const std::string text = format_scenario(declarations);
     if (std::exchange(declared_, text) == text) return;
-    loaded_ = load_scenario(declarations, {}, context_.command.settings);
-    options_ = verb_options(context_.command, loaded_.experiment, context_.stop);
+    loaded_ = verbs::load_scenario(declarations, {}, context_.command.settings);
+    options_ = verbs::verb_options(context_.command, loaded_.experiment, context_.stop);
     options_.seed = context_.command.seed.value_or(1);
     preamble_ = preamble_of(loaded_);
     preamble_lines_ = static_cast<std::size_t>(std::ranges::count(preamble_, '\n'));
-    refuse_missing_links(find_protocol(loaded_.experiment), loaded_.experiment);
+    verbs::refuse_missing_links(verbs::find_protocol(loaded_.experiment), loaded_.experiment);
     adapt_ = context_.prepare(loaded_.experiment);
     // So that an error in a declaration names its own line.
     loaded_.scenario.steps.push_back({scenario::Action::kScripted});
-    test_scenario(loaded_, options_, true, adapt_);
+    verbs::test_scenario(loaded_, options_, true, adapt_);
   }
 
   // The initial state may choose the instance. Takes such lines out of the script.
-  void declare_initial_state(std::vector<specs::ScriptLine>& script) {
+  void declare_initial_state(std::vector<mappings::ScriptLine>& script) {
     scenario::Scenario all = mapping_.declarations;
-    std::erase_if(script, [&](const specs::ScriptLine& line) {
+    std::erase_if(script, [&](const mappings::ScriptLine& line) {
       if (line.state > 0 || !(line.text.starts_with("set ") || line.text.starts_with("byzantine "))) return false;
       const std::string in_its_line = std::string(line.mapping_line - 1, '\n') + line.text;
       all.steps.push_back(scenario::parse_scenario(in_its_line, all.file).steps.front());
@@ -101,9 +101,9 @@ class ModelTraceTest {
     declare(all);
   }
 
-  std::string text_of(std::span<const specs::ScriptLine> script) const {
+  std::string text_of(std::span<const mappings::ScriptLine> script) const {
     std::string text = preamble_;
-    for (const specs::ScriptLine& line : script) {
+    for (const mappings::ScriptLine& line : script) {
       text += line.text;
       if (&line == script.data() || (&line - 1)->state != line.state)
         text += fmt::format("  # state {}: {}", line.state, name_of(line));
@@ -113,25 +113,25 @@ class ModelTraceTest {
   }
 
   // The initial state needs no section, so its action may be any text.
-  static std::string name_of(const specs::ScriptLine& line) { return line.state == 0 ? "initial" : line.action; }
+  static std::string name_of(const mappings::ScriptLine& line) { return line.state == 0 ? "initial" : line.action; }
 
-  VerbResult test_script(const specs::ItfTrace& trace, std::span<const specs::ScriptLine> script) try {
+  VerbResult test_script(const mappings::ItfTrace& trace, std::span<const mappings::ScriptLine> script) try {
     loaded_.scenario = scenario::parse_scenario(text_of(script), trace.file);
     for (const scenario::Step& step : loaded_.scenario.steps)
       if (step.line > preamble_lines_ && (step.is_declaration() || step.action == scenario::Action::kExpectProperty))
         loaded_.scenario.refuse(step, "expected this line before the first section, because it is about the whole run");
-    return test_scenario(loaded_, options_, true, adapt_);
+    return verbs::test_scenario(loaded_, options_, true, adapt_);
   } catch (const InputError& error) {
     if (error.file() != trace.file || !error.place().starts_with("line ") || script.empty()) throw;
     const std::size_t number = std::max<std::size_t>(std::stoull(error.place().substr(5)), preamble_lines_ + 1);
-    const specs::ScriptLine& line = script[std::min(number - preamble_lines_, script.size()) - 1];
+    const mappings::ScriptLine& line = script[std::min(number - preamble_lines_, script.size()) - 1];
     throw InputError(
         mapping_.declarations.file, fmt::format("line {}", line.mapping_line),
         fmt::format("{} (state {} of {} makes it: {:.200})", error.expectation(), line.state, trace.file, line.text));
   }
 
-  void play(const specs::ItfTrace& trace) {
-    std::vector<specs::ScriptLine> script = script_of(mapping_, trace, use_);
+  void play(const mappings::ItfTrace& trace) {
+    std::vector<mappings::ScriptLine> script = mappings::script_of(mapping_, trace, use_);
     declare_initial_state(script);
     states_ += trace.states.size();
     VerbResult one = test_script(trace, script);
@@ -144,7 +144,7 @@ class ModelTraceTest {
       undecided_ = fmt::format("{} ended early: {}", trace.file, one.verdicts.front().note);
     } else {
       ++departed_;
-      Departure found{trace.file, played == 0 ? specs::ScriptLine{} : script[played - 1],
+      Departure found{trace.file, played == 0 ? mappings::ScriptLine{} : script[played - 1],
                       text_of(std::span(script).first(played)), std::move(one), loaded_.experiment};
       if (!departure_ || is_violation(found) || found.line.state < departure_->line.state)
         departure_ = std::move(found);
@@ -152,12 +152,12 @@ class ModelTraceTest {
   }
 
   // A comparison counts only once an action of the model has driven the code.
-  void count_checks(std::span<const specs::ScriptLine> script) {
+  void count_checks(std::span<const mappings::ScriptLine> script) {
     using scenario::Action;
     const std::size_t steps_before = steps_;
     for (const scenario::Step& step : loaded_.scenario.steps) {
       if (step.line <= preamble_lines_) continue;
-      const specs::ScriptLine& line = script[step.line - preamble_lines_ - 1];
+      const mappings::ScriptLine& line = script[step.line - preamble_lines_ - 1];
       const bool drives = step.action <= Action::kStop || step.action == Action::kRun || step.action == Action::kAt;
       if (drives && line.state > 0) ++steps_;
       forbids_others_ = forbids_others_ || step.action == Action::kExpectOther;
@@ -172,8 +172,8 @@ class ModelTraceTest {
     if (!uncompared.empty())
       result.lines.push_back(fmt::format("no expectation refers to the variables {}", fmt::join(uncompared, ", ")));
     std::set<std::size_t> unused;
-    const auto look_at = [&](const std::vector<specs::MappingLine>& section) {
-      for (const specs::MappingLine& line : section)
+    const auto look_at = [&](const std::vector<mappings::MappingLine>& section) {
+      for (const mappings::MappingLine& line : section)
         if (!use_.lines.contains(line.number)) unused.insert(line.number);
     };
     look_at(mapping_.compare);
@@ -206,14 +206,14 @@ class ModelTraceTest {
   }
 
   VerbOutcome outcome_of(Departure& departure, VerbResult& result) const {
-    const specs::ScriptLine& line = departure.line;
+    const mappings::ScriptLine& line = departure.line;
     const std::string place = fmt::format("state {} ({}) of {}", line.state, name_of(line), departure.trace_file);
     if (departure.experiment.document != loaded_.experiment.document) context_.prepare(departure.experiment);
     result.traces = std::move(departure.result.traces);
     result.files = {{std::string(scenario::kExtension), departure.scenario}};
-    rename_finding(std::string(kDepartureName), result);
+    verbs::rename_finding(std::string(kDepartureName), result);
     result.metrics["first_departing_state"] = static_cast<double>(line.state);
-    const KeptTrace& kept = result.traces.front();
+    const experiment::KeptTrace& kept = result.traces.front();
     if (kept.counterexample) {
       result.verdicts = {{kept.trace.violation, Verdict::kViolated, result.seconds, "in " + place}};
       if (context_.explain_nodes) context_.explain_nodes(result);
@@ -232,15 +232,15 @@ class ModelTraceTest {
   }
 
   const SpecContext& context_;
-  specs::ModelMapping mapping_;
-  LoadedScenario loaded_;
+  mappings::ModelMapping mapping_;
+  verbs::LoadedScenario loaded_;
   VerbOptions options_;
   std::string preamble_;
   std::size_t preamble_lines_ = 0;
   std::optional<std::string> declared_;
   bool forbids_others_ = false;
-  AdaptCampaign adapt_;
-  specs::MappingUse use_;
+  verbs::AdaptCampaign adapt_;
+  mappings::MappingUse use_;
   std::size_t states_ = 0;
   std::size_t steps_ = 0;
   std::size_t comparisons_ = 0;
@@ -253,8 +253,9 @@ class ModelTraceTest {
 }  // namespace
 
 VerbOutcome follow_model_traces(const SpecContext& context) {
-  const std::vector<std::filesystem::path> files = scenario_files(context.command.files, specs::kItfExtension);
+  const std::vector<std::filesystem::path> files =
+      verbs::scenario_files(context.command.files, mappings::kItfExtension);
   return ModelTraceTest(context).run(files);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

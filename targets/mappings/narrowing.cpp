@@ -6,7 +6,7 @@
 
 #include "targets/mappings/tla_modules.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 constexpr std::size_t kLeastDigits = 10;  // of an integer that is too large for either width
@@ -62,4 +62,4 @@ bool may_bound_stand_ins(std::string_view text, const IntegerWidth& width) {
   });
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

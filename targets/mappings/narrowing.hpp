@@ -8,7 +8,7 @@
 
 #include "targets/mappings/value.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 struct IntegerWidth {
   int bits = 0;
@@ -28,4 +28,4 @@ void quote_wide_integers(std::span<Value> events, const IntegerWidth& width = kW
 // Whether this TLA+ text has a power, or a number as large as a stand-in. A stand-in may lie on the wrong side of it.
 bool may_bound_stand_ins(std::string_view text, const IntegerWidth& width = kWidthInTlc);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

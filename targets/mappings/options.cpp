@@ -2,7 +2,7 @@
 
 #include "targets/core/option_checks.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 void add_mapping_options(CLI::App& app, Command& command, SpecCommand& given) {
   app.get_subcommand("export")
@@ -37,4 +37,4 @@ const TargetType kMappingTarget{
     [](CLI::App& app, Command& command) { add_mapping_options(app, command, command.own<SpecCommand>()); }, "",
     [](const Command& command) { return command.own<SpecCommand>().applies_to(command); }};
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,7 +3,7 @@
 
 #include "targets/foreign/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct SpecCommand {
   std::string format = "jsonl";
@@ -21,9 +21,9 @@ extern const TargetType kMappingTarget;
 // The entry point. Throws InputError.
 Target open_mapping(Command command);
 
-struct MappingsPlugin : Plugin {
+struct MappingsPlugin : modules::Plugin {
   static constexpr const char* kName = "mappings";
   decltype(&open_mapping) open = open_mapping;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

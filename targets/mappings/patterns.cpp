@@ -6,7 +6,7 @@
 #include "checker/scenario/typed.hpp"
 #include "targets/mappings/mapping.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 using scenario::Term;
@@ -77,4 +77,4 @@ Value as_processes(Value value) {
   return value;
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -6,7 +6,7 @@
 #include "checker/scenario/term.hpp"
 #include "targets/mappings/value.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 using Renamings = std::map<std::string, scenario::Term>;
 
@@ -22,4 +22,4 @@ std::string json_setting(const Value& value, const Renamings& renamed);
 // Turns an integer, the elements of a collection or the keys of a map into processes. Throws std::invalid_argument.
 Value as_processes(Value value);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -9,7 +9,7 @@
 #include "support/json_text.hpp"
 #include "targets/foreign/process.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 using reflect::ConstRef;
@@ -27,7 +27,7 @@ Value text_value(const std::string& text) try {
 }
 
 Value parsed_value(const std::string& text) try {
-  return value_of_json(text.empty() ? nlohmann::json() : faults::parse_json(text, ""));
+  return value_of_json(text.empty() ? nlohmann::json() : support::parse_json(text, ""));
 } catch (const InputError&) {
   return text_value(text);
 }
@@ -132,4 +132,4 @@ Value tagged_value_of(ConstRef value) {
   return Value::variant(tag_of(*value.type), value_of(value));
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

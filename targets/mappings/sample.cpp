@@ -8,17 +8,16 @@
 #include "modules/instance.hpp"
 #include "verbs/attack/attack_summary.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
-CampaignSample::CampaignSample(cli::Experiment experiment, const cli::VerbOptions& verb,
-                               const cli::AdaptCampaign& adapt)
+mappings::CampaignSample(Experiment experiment, const VerbOptions& verb, const verbs::AdaptCampaign& adapt)
     : experiment_(std::move(experiment)) {
   using faults::campaign::Route;
-  faults::CampaignOptions options = cli::attack_options(experiment_, verb);
+  faults::CampaignOptions options = verbs::attack_options(experiment_, verb);
   if (adapt) adapt(options);
   options.stop_at_first = false;
   options.planned_seconds = 0;  // the number of runs counts, not a workload's time limit
-  instances_ = faults::instances_of(options, cli::honest_config<Erased>(experiment_));
+  instances_ = faults::instances_of(options, modules::honest_config<Erased>(experiment_));
   std::mutex mutex;
   const auto keep = [&](const Route& route, faults::Coverage&) {
     const std::lock_guard lock(mutex);
@@ -41,7 +40,7 @@ faults::campaign::RecordedRun CampaignSample::record(std::size_t run) const {
 }
 
 void CampaignSample::for_each_event(std::size_t run, EventSink sink) const {
-  specs::for_each_event(experiment_, instances_.front().config, record(run), sink);
+  mappings::for_each_event(experiment_, instances_.front().config, record(run), sink);
 }
 
 world::Trace CampaignSample::trace(std::size_t run) const {
@@ -54,7 +53,7 @@ world::Trace CampaignSample::trace(std::size_t run) const {
   finding.trace.coins = recorded.setup.coins;
   for (std::size_t at = 0; at < finding.trace.steps.size(); ++at)
     finding.trace.steps[at].tick = recorded.log.items[at].time / faults::campaign::kTick;
-  return cli::trace_of_finding(experiment_, config, std::move(finding));
+  return verbs::trace_of_finding(experiment_, config, std::move(finding));
 }
 
 std::optional<world::Trace> CampaignSample::counterexample() const {
@@ -65,9 +64,9 @@ std::optional<world::Trace> CampaignSample::counterexample() const {
     const faults::Case whole{recorded.setup.plan, recorded.log.items, {}, recorded.log.items.size()};
     std::optional<faults::Finding> finding = describe_case(instance, instance.config, recorded, whole);
     if (!finding) throw EnvironmentError("a run fails but passes when it is repeated: a handler is not deterministic");
-    return cli::trace_of_finding(experiment_, instance.config, *std::move(finding));
+    return verbs::trace_of_finding(experiment_, instance.config, *std::move(finding));
   }
   return std::nullopt;
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -5,12 +5,12 @@
 #include "targets/mappings/events.hpp"
 #include "verbs/test/engines.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 class CampaignSample {
  public:
   // Makes `verb.runs` runs of the experiment's instance. Throws InputError.
-  CampaignSample(cli::Experiment experiment, const cli::VerbOptions& verb, const cli::AdaptCampaign& adapt);
+  CampaignSample(Experiment experiment, const VerbOptions& verb, const verbs::AdaptCampaign& adapt);
 
   // Leaves out the runs in which a correct process's handler fails.
   std::size_t size() const { return routes_.size(); }
@@ -24,10 +24,10 @@ class CampaignSample {
  private:
   faults::campaign::RecordedRun record(std::size_t run) const;
 
-  cli::Experiment experiment_;
+  Experiment experiment_;
   std::vector<faults::CampaignInstance> instances_;
   std::vector<faults::campaign::Route> routes_;
   faults::CampaignResult campaign_;
 };
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -11,7 +11,7 @@
 #include "support/text_file.hpp"
 #include "targets/mappings/splicing.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 // What `quint run --mbt` adds to each state.
@@ -270,4 +270,4 @@ std::vector<ScriptLine> script_of(const ModelMapping& mapping, const ItfTrace& t
   return ScriptWriter(mapping, trace, use).write();
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -6,7 +6,7 @@
 #include "targets/mappings/itf.hpp"
 #include "targets/mappings/mapping.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 struct ScriptLine {
   std::string text;
@@ -27,4 +27,4 @@ struct MappingUse {
 // Throws InputError at the mapping's line, or at the trace's state.
 std::vector<ScriptLine> script_of(const ModelMapping& mapping, const ItfTrace& trace, MappingUse& use);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -3,7 +3,7 @@
 #include "checker/scenario/typed.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 using scenario::Term;
@@ -85,4 +85,4 @@ std::string spliced(const Value& value, const Renamings& renamed, std::string_vi
   return format_term(marked_as_typed(std::move(typed)));
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -8,7 +8,7 @@
 #include "support/error.hpp"
 #include "targets/mappings/mapping.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 // Each run is a behaviour with an initial state of its own. A register per run keeps the furthest state of the search,
@@ -289,4 +289,4 @@ std::string skeleton_config(const TlaOutline& outline) {
   return text;
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::specs {
+namespace parley::mappings {
 
 inline constexpr std::string_view kEventsFile = "events.jsonl";
 // The first event again. TLC reads a file anew for each constant that depends on it, so this one must be short.
@@ -61,4 +61,4 @@ TlaOutline outline_of_module(std::string_view text);
 std::string skeleton_module(std::string_view name, std::string_view spec, const TlaOutline& outline);
 std::string skeleton_config(const TlaOutline& outline);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

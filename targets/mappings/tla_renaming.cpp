@@ -4,7 +4,7 @@
 
 #include "targets/mappings/tla_modules.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 // Of the standard modules that ParleyCheck and a skeleton load.
@@ -67,4 +67,4 @@ std::map<std::filesystem::path, std::string> rename_loaded_variables(const std::
   return changed;
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

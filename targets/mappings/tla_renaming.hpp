@@ -8,11 +8,11 @@
 
 #include "targets/mappings/tla_sources.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 // The new texts, by file, of those modules that use such a variable of the module `root`, from which they were loaded.
 // Lines and columns stay as they are, since indentation has a meaning in TLA+.
 std::map<std::filesystem::path, std::string> rename_loaded_variables(const std::string& root,
                                                                      const SourceModules& loaded);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

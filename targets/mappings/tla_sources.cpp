@@ -3,7 +3,7 @@
 #include "support/text_file.hpp"
 #include "targets/mappings/tla_modules.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 const SourceModule& load_source(const std::string& name, std::span<const std::string> folders, SourceModules& all) {
   const auto read = [&](const std::string& wanted) -> SourceModule {
@@ -28,4 +28,4 @@ const SourceModule& gather_source(const std::string& name, const ReadModule& rea
   return source;
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

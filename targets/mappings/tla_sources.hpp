@@ -8,7 +8,7 @@
 #include <span>
 #include <string>
 
-namespace parley::specs {
+namespace parley::mappings {
 
 struct SourceModule {
   std::filesystem::path file;
@@ -24,4 +24,4 @@ const SourceModule& load_source(const std::string& name, std::span<const std::st
 using ReadModule = std::function<SourceModule(const std::string& name)>;
 const SourceModule& gather_source(const std::string& name, const ReadModule& read, SourceModules& all);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

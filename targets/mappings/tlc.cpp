@@ -16,7 +16,7 @@
 #include "targets/mappings/tla_sources.hpp"
 #include "targets/specs/class_path.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 namespace fs = std::filesystem;
@@ -27,7 +27,7 @@ constexpr std::string_view kRenamedFolder = "renamed";
 constexpr std::string_view kDepthFirstQueue = "StateDeque";
 
 std::string folder_entry(const fs::path& file) {
-  return list_entry(fs::absolute(file).parent_path());
+  return specs::list_entry(fs::absolute(file).parent_path());
 }
 
 std::vector<std::string> module_folders(const TlcJob& job) {
@@ -38,14 +38,14 @@ std::vector<std::string> module_folders(const TlcJob& job) {
 
 // TLC reports statistics over the network unless a file in the home folder forbids it, so it gets a home of its own.
 std::vector<std::string> tlc_command(const TlcJob& job) {
-  const std::vector<std::string> classes = class_path_entries(job.class_path);
+  const std::vector<std::string> classes = specs::class_path_entries(job.class_path);
   std::vector<std::string> library = module_folders(job);
-  library.insert(library.begin(), list_entry(job.folder / kRenamedFolder));
+  library.insert(library.begin(), specs::list_entry(job.folder / kRenamedFolder));
   for (const std::string& entry : classes)
     if (fs::is_directory(entry)) library.push_back(entry);
   if (classes.empty()) throw EnvironmentError("expected tla2tools.jar after --tlc");
   const std::string folder = fs::absolute(job.folder).string();
-  cli::write_text(job.folder / ".tlaplus" / "esc.txt", "NO_STATISTICS\n");
+  experiment::write_text(job.folder / ".tlaplus" / "esc.txt", "NO_STATISTICS\n");
   std::vector<std::string> command{"env", "-C", folder, "java", "-XX:+UseParallelGC", "-Duser.home=" + folder};
   command.emplace_back("-XX:TieredStopAtLevel=1");  // a batch is too short to repay Java's optimising compiler
   command.push_back(fmt::format("-Dtlc2.tool.queue.IStateQueue={}", kDepthFirstQueue));
@@ -125,10 +125,10 @@ RunText text_of_run(const TlcJob& job, std::size_t run, RunSource source, bool q
 // Returns the line of each run's header, and then the line after the last.
 std::vector<std::size_t> write_batch(const TlcJob& job, std::span<const RunText> batch) {
   const fs::path file = job.folder / kEventsFile;
-  cli::write_text(job.folder / "ParleyEvents.tla",
-                  events_module(job.follow == nullptr ? fs::path(kHeaderFile).native()
-                                                      : fs::absolute(job.folder / kHeaderFile).native()));
-  if (!batch.empty()) cli::write_text(job.folder / kHeaderFile, batch.front().header());
+  experiment::write_text(job.folder / "ParleyEvents.tla",
+                         events_module(job.follow == nullptr ? fs::path(kHeaderFile).native()
+                                                             : fs::absolute(job.folder / kHeaderFile).native()));
+  if (!batch.empty()) experiment::write_text(job.folder / kHeaderFile, batch.front().header());
   std::ofstream out(file);
   std::vector<std::size_t> starts{1};
   for (const RunText& run : batch) {
@@ -154,8 +154,8 @@ std::vector<Reached> read_reached(const fs::path& file, std::span<const std::siz
   std::string_view rest = text;
   std::vector<Reached> all(starts.size() + 1);
   for (Reached& reached : all) {
-    const nlohmann::json object = faults::parse_json(support::take_line(rest), file.native());
-    const faults::Place root(object, file.native());
+    const nlohmann::json object = support::parse_json(support::take_line(rest), file.native());
+    const support::Place root(object, file.native());
     const std::size_t run = std::max<std::size_t>(root.require("run").whole(0, starts.size() - 1), 1) - 1;
     const std::uint64_t line = root.require("line").whole(0, starts[run + 1]);
     const std::string broken = root.require("broken").text();
@@ -183,7 +183,7 @@ class Validator {
     command_ = tlc_command(job);
     fs::remove_all(job.folder / kRenamedFolder);
     for (const auto& [source, text] : rename_loaded_variables(root, sources_))
-      cli::write_text(copies_[fs::canonical(source)] = job.folder / kRenamedFolder / source.filename(), text);
+      experiment::write_text(copies_[fs::canonical(source)] = job.folder / kRenamedFolder / source.filename(), text);
   }
 
   // Constants may depend on the header, so each start of TLC gets runs that share theirs.
@@ -231,13 +231,14 @@ class Validator {
     std::string config = config_.text;
     for (const std::string& name : config_.properties)
       if (checks_properties) config += fmt::format("PROPERTY {}\n", name);
-    cli::write_text(job_.folder / "ParleyCheck.cfg", config);
-    cli::write_text(job_.folder / "ParleyCheck.tla", check_module(job_.mapping.stem().string(), starts, config_));
+    experiment::write_text(job_.folder / "ParleyCheck.cfg", config);
+    experiment::write_text(job_.folder / "ParleyCheck.tla",
+                           check_module(job_.mapping.stem().string(), starts, config_));
     fs::remove(job_.folder / kReachedFile);
-    const cli::ToolRun run = cli::run_until_stopped(command_, job_.stop);
+    const modules::ToolRun run = modules::run_until_stopped(command_, job_.stop);
     fs::remove_all(job_.folder / "states");
     log_ = checks_properties ? run.output : log_ + run.output;
-    cli::write_text(job_.folder / "tlc.log", log_);
+    experiment::write_text(job_.folder / "tlc.log", log_);
     if (WIFEXITED(run.status) && WEXITSTATUS(run.status) == kNotFound)
       throw EnvironmentError("cannot run java, which TLC needs; install it, or add it to the PATH");
     require_recent_tlc(run.output);
@@ -257,9 +258,9 @@ class Validator {
     while (std::ranges::any_of(sources_, has_prefix)) prefix += '_';
     const finite::RunsToFollow given{prefix + "Line", prefix + "Actions", write_batch(job_, batch)};
     const fs::path module = job_.folder / "ParleyCheck.tla";
-    cli::write_text(module, follow_module(job_.mapping.stem().native(), given.starts,
-                                          fs::absolute(job_.folder / kEventsFile).native(), prefix));
-    cli::write_text(
+    experiment::write_text(module, follow_module(job_.mapping.stem().native(), given.starts,
+                                                 fs::absolute(job_.folder / kEventsFile).native(), prefix));
+    experiment::write_text(
         job_.folder / "ParleyCheck.cfg",
         fmt::format("{0}\nINIT {1}Init NEXT {1}Next INVARIANT {1}Counts CHECK_DEADLOCK FALSE\n", own_config_, prefix));
     const finite::FollowedRuns found = job_.follow(
@@ -282,7 +283,7 @@ class Validator {
     return all;
   }
 
-  std::string failure_of(const cli::ToolRun& run) const {
+  std::string failure_of(const modules::ToolRun& run) const {
     if (job_.stop->load()) return std::string(kStopped);
     if ((run.status != 0 && broken_property(run.output).empty()) || !fs::exists(job_.folder / kReachedFile))
       return fmt::format("TLC failed: {} (see {})", error_in(run.output), (job_.folder / "tlc.log").string());
@@ -367,4 +368,4 @@ Validation validate_runs(const TlcJob& job, std::size_t runs, RunSource source) 
   return Validator(job).run(runs, source);
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -9,7 +9,7 @@
 #include "targets/mappings/events.hpp"
 #include "targets/mappings/narrowing.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 struct TlcJob {
   std::filesystem::path spec;
@@ -54,4 +54,4 @@ std::vector<std::size_t> write_events(const TlcJob& job, std::size_t first, std:
 // Throws InputError for unusable files, and EnvironmentError if TLC cannot be started.
 Validation validate_runs(const TlcJob& job, std::size_t runs, RunSource source);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

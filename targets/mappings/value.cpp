@@ -5,7 +5,7 @@
 #include <numeric>
 #include <tuple>
 
-namespace parley::specs {
+namespace parley::mappings {
 namespace {
 
 using ValueKind = Value::Kind;
@@ -16,7 +16,7 @@ bool is_canonical_integer(std::string_view text) {
   return !text.empty() && text.front() != '0' && text.find_first_not_of("0123456789") == std::string_view::npos;
 }
 
-void sort_entries(Value& map, const faults::Place& place) {
+void sort_entries(Value& map, const support::Place& place) {
   std::vector<std::size_t> order(map.keys.size());
   std::iota(order.begin(), order.end(), 0);
   std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return map.keys[a] < map.keys[b]; });
@@ -30,14 +30,14 @@ void sort_entries(Value& map, const faults::Place& place) {
   map = std::move(sorted);
 }
 
-Value read_elements(ValueKind kind, const faults::Place& place) {
+Value read_elements(ValueKind kind, const support::Place& place) {
   Value value{kind};
-  for (const faults::Place& element : place.elements()) {
+  for (const support::Place& element : place.elements()) {
     if (kind != ValueKind::kMap) {
       value.items.push_back(read_itf_value(element));
       continue;
     }
-    const std::vector<faults::Place> entry = element.elements();
+    const std::vector<support::Place> entry = element.elements();
     if (entry.size() != 2) element.fail("expected a key and its value");
     value.keys.push_back(read_itf_value(entry[0]));
     value.items.push_back(read_itf_value(entry[1]));
@@ -50,7 +50,7 @@ Value read_elements(ValueKind kind, const faults::Place& place) {
   return value;
 }
 
-Value read_special_form(const std::string& name, const faults::Place& inner) {
+Value read_special_form(const std::string& name, const support::Place& inner) {
   if (name == "#tup") return read_elements(ValueKind::kTuple, inner);
   if (name == "#set") return read_elements(ValueKind::kSet, inner);
   if (name == "#map") return read_elements(ValueKind::kMap, inner);
@@ -150,7 +150,7 @@ bool operator==(const Value& a, const Value& b) {
   return a.kind == b.kind && a.text == b.text && a.keys == b.keys && a.items == b.items;
 }
 
-Value read_itf_value(const faults::Place& place) {
+Value read_itf_value(const support::Place& place) {
   const nlohmann::json& json = place.json();
   if (json.is_array()) return read_elements(ValueKind::kList, place);
   if (json.is_null() || json.is_number_float()) place.fail("expected a value of ITF, found " + json.dump());
@@ -201,4 +201,4 @@ std::string to_json_text(const Value& value, Notation notation) {
   return out;
 }
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

@@ -8,7 +8,7 @@
 
 #include "support/place.hpp"
 
-namespace parley::specs {
+namespace parley::mappings {
 
 struct Value {
   enum class Kind : std::uint8_t { kBool, kInteger, kString, kOpaque, kList, kTuple, kSet, kMap, kRecord };
@@ -36,7 +36,7 @@ bool operator<(const Value& a, const Value& b);
 bool operator==(const Value& a, const Value& b);
 
 // Sorts sets, maps and records, so that equal values compare equal. Throws InputError.
-Value read_itf_value(const faults::Place& place);
+Value read_itf_value(const support::Place& place);
 
 // Null becomes the variant None, and a fraction a string.
 Value value_of_json(const nlohmann::json& json);
@@ -50,4 +50,4 @@ enum class Notation : std::uint8_t {
 void append_value(const Value& value, Notation notation, std::string& out);
 std::string to_json_text(const Value& value, Notation notation = Notation::kJson);
 
-}  // namespace parley::specs
+}  // namespace parley::mappings

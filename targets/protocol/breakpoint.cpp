@@ -14,7 +14,7 @@
 #include "verbs/core/hosted.hpp"
 #include "verbs/replay/read_traces.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 bool has_debugger() {
@@ -46,26 +46,26 @@ std::string handler_of(world::EventKind kind) {
 
 int replay_to_breakpoint(const Command& command, std::size_t step, char** argv) {
   const std::string file = command.files.front();
-  world::Trace trace = read_traces(command.files).trace;
-  for (const std::string& setting : command.settings) apply_setting(trace.experiment, setting);
-  const Experiment experiment = experiment_of(trace, file);
-  find_protocol(experiment);
-  if (const std::size_t count = explain::step_count(trace); step >= count)
+  world::Trace trace = verbs::read_traces(command.files).trace;
+  for (const std::string& setting : command.settings) experiment::apply_setting(trace.experiment, setting);
+  const Experiment experiment = verbs::experiment_of(trace, file);
+  verbs::find_protocol(experiment);
+  if (const std::size_t count = traces::step_count(trace); step >= count)
     throw InputError(file, "", fmt::format("--break expects a step below {}, found {}", count, step));
-  const world::EventKind kind = explain::step_at(trace, step).kind;
+  const world::EventKind kind = traces::step_at(trace, step).kind;
   if (kind == world::EventKind::kCrash)
     throw InputError(file, "", fmt::format("--break expects a step with a handler; step {} is a crash", step));
   sigset_t none;  // a debugger needs Ctrl-C
   sigemptyset(&none);
   pthread_sigmask(SIG_SETMASK, &none, nullptr);
-  const HostedProtocol* hosted = hosted_protocol();
+  const verbs::HostedProtocol* hosted = verbs::hosted_protocol();
   if (hosted == nullptr && !has_debugger()) restart_in_gdb(argv, handler_of(kind));
   explain::run_to_breakpoint(experiment, trace, step, [&] {
     if (hosted != nullptr) return hosted->debug_next_step();
-    note_build(fmt::format("step {} is the next call of {}", step, handler_of(kind)));
+    modules::note_build(fmt::format("step {} is the next call of {}", step, handler_of(kind)));
     raise(SIGTRAP);
   });
-  return kExitUndecided;
+  return experiment::kExitUndecided;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -8,7 +8,7 @@
 #include "support/error.hpp"
 #include "support/streams.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // Settings are separated by spaces. A search without any always has the fault.
@@ -74,8 +74,9 @@ std::string settings_of_fault(const std::string& name, const std::string& verb) 
     throw InputError("command line", "--nemesis",
                      fmt::format("under {}, a protocol takes no {}: {}", verb, name, fault->instead));
   if (!plans && fault->attack.empty())
-    complain("--nemesis " + name + " adds nothing: a search holds messages back as long as the experiment allows, " +
-             "and with --nemesis loss it drops them");
+    support::complain("--nemesis " + name +
+                      " adds nothing: a search holds messages back as long as the experiment allows, " +
+                      "and with --nemesis loss it drops them");
   const bool shapes = reads->shapes_links && fault->planned.find("network/") != std::string_view::npos;
   return fmt::format("{} {} {} {}", reads->attacks ? fault->attack : "", reads->explores ? fault->explore : "",
                      plans ? fault->planned : "", shapes ? "deploy/shape=true" : "");
@@ -91,13 +92,13 @@ void add_faults_of_nemesis(const std::vector<std::string>& faults, Command& comm
   for (const std::string& name : faults) {
     std::istringstream settings(settings_of_fault(name, command.verb));
     for (std::string setting; settings >> setting;) {
-      const nlohmann::json::json_pointer place("/" + path_of_setting(setting));
+      const nlohmann::json::json_pointer place("/" + experiment::path_of_setting(setting));
       const nlohmann::json amount = own.contains(place) ? own[place] : nlohmann::json();
       const bool has_own_amount =
           amount.is_number() ? amount != 0 || setting.ends_with("auto") : amount.is_structured() && !amount.empty();
       if (!has_own_amount) added.push_back(setting);
       if (amount.contains("type") && amount["type"] == "constant")
-        complain("warning: --nemesis " + name + " adds no uneven delays, since network/latency is constant");
+        support::complain("warning: --nemesis " + name + " adds no uneven delays, since network/latency is constant");
     }
   }
   command.settings.insert(command.settings.begin(), added.begin(), added.end());
@@ -107,4 +108,4 @@ bool is_name_of_fault(std::string_view word) {
   return std::ranges::count(kProtocolFaults, word, &ProtocolFault::name) > 0;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,11 +3,11 @@
 
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 extern const TargetType kProtocolTarget;
 
 // The entry point. Throws InputError.
 Target open_protocol(Command command);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -5,11 +5,11 @@
 
 #include "experiment/glance.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Releases up to 0.2 do not name themselves. A pipe cannot be read again.
 bool is_of_other_release(const std::filesystem::path& trace_file) {
-  nlohmann::json header = header_of_trace(trace_file);
+  nlohmann::json header = experiment::header_of_trace(trace_file);
   return header.is_object() && header["release"] != world::header_to_json({}).at("release");
 }
 
@@ -23,4 +23,4 @@ void report_as_recorded(const world::Trace& recorded, VerbResult& result) {
       verdict = {verdict.property, Verdict::kViolated, verdict.seconds, "as recorded; this code departs from the run"};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -24,7 +24,7 @@
 #include "verbs/explore/plain/explore_plain.hpp"
 #include "verbs/replay/read_traces.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -54,25 +54,26 @@ std::string replayed_violation(const VerbResult& result, const world::Trace& tra
 
 VerbOutcome replay_trace(const Command& command) {
   const std::filesystem::path& file = command.files.front();
-  if (command.program.empty() && command.source.empty() && header_of_trace(file)["protocol"] == foreign::kProtocolName)
+  if (command.program.empty() && command.source.empty() &&
+      experiment::header_of_trace(file)["protocol"] == foreign::kProtocolName)
     throw InputError(file.string(), "",
                      "a trace never names a program to run; add --bin PROGRAM, or view it with parley report DIR");
-  FoundTrace found = read_traces(command.files);
+  verbs::FoundTrace found = verbs::read_traces(command.files);
   world::Trace& trace = found.trace;
   const nlohmann::json recorded = trace.experiment;
-  for (const std::string& setting : command.settings) apply_setting(trace.experiment, setting);
-  const Experiment experiment = experiment_of(trace, file);
-  if (!experiment.is_plain) check_processes(trace, experiment, find_protocol(experiment));
-  VerbResult result =
-      experiment.is_plain ? plugin<PlainPlugin>().replay(experiment, trace) : find_protocol(experiment).replay(experiment, trace);
-  tell_what_is_left_out(found, result);
+  for (const std::string& setting : command.settings) experiment::apply_setting(trace.experiment, setting);
+  const Experiment experiment = verbs::experiment_of(trace, file);
+  if (!experiment.is_plain) verbs::check_processes(trace, experiment, verbs::find_protocol(experiment));
+  VerbResult result = experiment.is_plain ? modules::plugin<verbs::PlainPlugin>().replay(experiment, trace)
+                                          : verbs::find_protocol(experiment).replay(experiment, trace);
+  verbs::tell_what_is_left_out(found, result);
   end_at_failure(result, trace);
   std::span<const PropertyInfo> properties;
   if (!experiment.is_plain) {
-    judge_ended_nodes(experiment, found, result);
-    report_faults_missing_from(experiment, trace, result);
+    deploy::judge_ended_nodes(experiment, found, result);
+    verbs::report_faults_missing_from(experiment, trace, result);
     retell(experiment, trace, result, is_of_other_release(command.files.front()));
-    properties = loaded_module(experiment.protocol).table->facts.properties;
+    properties = modules::loaded_module(experiment.protocol).table->facts.properties;
   }
   if (diverges(result)) {
     qualify_verdicts(properties, "the replay diverges", result);
@@ -83,7 +84,7 @@ VerbOutcome replay_trace(const Command& command) {
     qualify_verdicts(properties, "the run was recorded with other settings", result);
   }
   if (diverges(result) && command.settings.empty() && std::ranges::all_of(command.files, is_of_other_release)) {
-    trace = read_traces(command.files).trace;
+    trace = verbs::read_traces(command.files).trace;
     report_as_recorded(trace, result);
   }
   result.file = file.string();
@@ -102,4 +103,4 @@ VerbOutcome replay_protocol(const VerbCall& call) {
   return replay_trace(call.command);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -15,7 +15,7 @@
 #include "support/json_text.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // Of texts and states. A trace that holds its states has paid for them already.
@@ -44,15 +44,15 @@ using Said = std::array<std::vector<std::string>, 5>;
 Said said_by(const world::TraceStep& step, bool with_timers) {
   Said said;
   auto& [event, sends, outputs, state, timers] = said;
-  event = {faults::write_json(step.text)};
+  event = {support::write_json(step.text)};
   for (const world::TraceSend& send : step.sends)
     sends.push_back(fmt::format("message {} to {}: {}", send.sequence,
                                 send.to ? fmt::format("{}", fmt::join(*send.to, ", ")) : "all",
-                                faults::write_json(send.text)));
-  for (const std::string& output : step.outputs) outputs.push_back("output " + faults::write_json(output));
-  state = {faults::write_json(step.state_text)};
+                                support::write_json(send.text)));
+  for (const std::string& output : step.outputs) outputs.push_back("output " + support::write_json(output));
+  state = {support::write_json(step.state_text)};
   if (with_timers)
-    for (const std::string& timer : step.timers) timers.push_back(faults::write_json(timer));
+    for (const std::string& timer : step.timers) timers.push_back(support::write_json(timer));
   return said;
 }
 
@@ -105,7 +105,7 @@ std::optional<Divergence> carry_out_again(const Experiment& experiment, world::T
   const std::size_t max_bytes = world::is_terse(trace) ? kMaxTerseBytes : kMaxWholeBytes;
   const std::vector<world::TraceStep> recorded = std::exchange(trace.steps, {});
   for (const world::TraceStep& step : recorded) trace.steps.push_back(bare(step));
-  find_protocol(experiment).complete(experiment, trace, max_bytes);
+  verbs::find_protocol(experiment).complete(experiment, trace, max_bytes);
   const KnownOutputs known(recorded);
   for (std::size_t at = 0; at < recorded.size() && !trace.steps[at].state_text.empty(); ++at) {
     if (recorded[at].state_text.empty()) continue;
@@ -158,4 +158,4 @@ void retell(const Experiment& experiment, world::Trace& trace, VerbResult& resul
   end_at_divergence(carry_out_again(experiment, trace, is_old), result, trace);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

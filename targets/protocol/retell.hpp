@@ -5,7 +5,7 @@
 #include "experiment/result.hpp"
 #include "net/world/trace.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // A handler that fails now, in a step that was recorded whole, ends the trace there. A recorded failure that does not
 // recur is marked as such.
@@ -15,4 +15,4 @@ void end_at_failure(const VerbResult& result, world::Trace& trace);
 // the verdict `replay`. `is_old`: another release wrote the file.
 void retell(const Experiment& experiment, world::Trace& trace, VerbResult& result, bool is_old = false);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -15,7 +15,7 @@
 #include "verbs/sweep/run_sweep.hpp"
 #include "verbs/sweep/sweep_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -29,18 +29,19 @@ void refuse_swept_options(const Command& command, const SweepPoint& point) {
 
 std::vector<SweepPoint> read_simulated_points(const Command& command) {
   const std::filesystem::path& file = command.files.front();
-  nlohmann::json document = document_of(command);
+  nlohmann::json document = verbs::document_of(command);
   // Ticks that are typed with the command are how long to run.
-  if (document.contains("protocol") && std::ranges::count(command.settings, "max_ticks", path_of_setting) > 0)
+  if (document.contains("protocol") &&
+      std::ranges::count(command.settings, "max_ticks", experiment::path_of_setting) > 0)
     document.emplace("until", "time");
-  std::vector<SweepPoint> points = is_quantas(document)
-                                       ? plugin<QuantasReader>().read(document, file, QuantasMode::kAbstract)
-                                       : parse_sweep(document, file);
-  select_points(command.own<SweepCommand>().only, points);
+  std::vector<SweepPoint> points = experiment::is_quantas(document) ? modules::plugin<verbs::QuantasReader>().read(
+                                                                          document, file, verbs::QuantasMode::kAbstract)
+                                                                    : verbs::parse_sweep(document, file);
+  verbs::select_points(command.own<verbs::SweepCommand>().only, points);
   refuse_swept_options(command, points.front());
   if (points.front().experiment.is_study) return points;
-  check_points(points);
-  threads_within_memory(points, 1);
+  verbs::check_points(points);
+  verbs::threads_within_memory(points, 1);
   return points;
 }
 
@@ -49,24 +50,25 @@ std::vector<SweepPoint> read_simulated_points(const Command& command) {
 VerbOutcome simulate_protocol(const VerbCall& call) {
   const Command& command = call.command;
   guard_memory(call);
-  const std::vector<SweepPoint> points = on_all_ranks([&] { return read_simulated_points(command); });
-  require_same_job(points);
+  const std::vector<SweepPoint> points = experiment::on_all_ranks([&] { return read_simulated_points(command); });
+  verbs::require_same_job(points);
   for (const SweepPoint& point : points)
     for (const std::string& note : point.notes)
-      if (!command.quiet) complain("warning: " + note);
-  VerbOptions options = verb_options(command, points.front().experiment, call.stop);
+      if (!command.quiet) support::complain("warning: " + note);
+  VerbOptions options = verbs::verb_options(command, points.front().experiment, call.stop);
   if (points.front().at.empty()) {
     const Experiment& experiment = points.front().experiment;
     if (experiment.is_study) return answer_study(call, experiment, StudyVerb::kSimulate, options);
     call.listener.make_room(experiment, command.verb);
-    options.threads = threads_within_memory(points, options.threads);
-    return {with_scenarios(find_protocol(experiment).simulate(experiment, options))};
+    options.threads = verbs::threads_within_memory(points, options.threads);
+    return {verbs::with_scenarios(verbs::find_protocol(experiment).simulate(experiment, options))};
   }
-  VerbResult result = with_scenarios(simulate_sweep(points, command.seed, options));
+  VerbResult result = verbs::with_scenarios(verbs::simulate_sweep(points, command.seed, options));
   const std::string& swept = points.front().at.front().first;
-  if (swept == kQuantasPath || swept == kQuantasIdPath) plugin<QuantasReader>().add_metrics(points, result);
+  if (swept == verbs::kQuantasPath || swept == verbs::kQuantasIdPath)
+    modules::plugin<verbs::QuantasReader>().add_metrics(points, result);
   call.listener.make_room(points.front().experiment, command.verb);
   return {.result = std::move(result), .page = VerbOutcome::Page::kSweep};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -26,7 +26,7 @@
 #include "verbs/verify/model_file.hpp"
 #include "verbs/verify/verify_models.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -35,20 +35,21 @@ class Tour {
   explicit Tour(const VerbCall& call)
       : command_(call.command),
         listener_(call.listener),
-        experiment_(experiment_of(command_)),
-        options_(verb_options(command_, experiment_, call.stop)) {
-    find_models(experiment_);
+        experiment_(verbs::experiment_of(command_)),
+        options_(verbs::verb_options(command_, experiment_, call.stop)) {
+    experiment::find_models(experiment_);
   }
 
   VerbOutcome run() {
-    experiment_.is_study ? run_answers() : run_verbs(find_protocol(experiment_));
+    experiment_.is_study ? run_answers() : run_verbs(verbs::find_protocol(experiment_));
     VerbResult whole = result_of("tour");
     for (const VerbResult& result : results_) add(result, whole);
     whole.strength = strength_of_code();
     for (const VerbResult& result : results_)
-      if (whole.strength == Strength::kSampled) merge_shallow_pass(result, whole);
-    if (options_.stop->load() && exit_status(whole) == kExitHolds)
-      whole.verdicts.push_back(unknown_verdict("all", VerdictReason::kCutShort, "the tour was stopped"));
+      if (whole.strength == Strength::kSampled) experiment::merge_shallow_pass(result, whole);
+    if (options_.stop->load() && experiment::exit_status(whole) == experiment::kExitHolds)
+      whole.verdicts.push_back(
+          experiment::unknown_verdict("all", experiment::VerdictReason::kCutShort, "the tour was stopped"));
     return {.result = std::move(whole),
             .page = VerbOutcome::Page::kTour,
             .points = {{{}, {}, experiment_, {}}},
@@ -58,7 +59,7 @@ class Tour {
 
  private:
   void run_answers() {
-    const StudyEntry& entry = find_study(experiment_);
+    const modules::StudyEntry& entry = modules::find_study(experiment_);
     entry.validate(experiment_);
     for (const StudyVerb verb : {StudyVerb::kExplore, StudyVerb::kSimulate, StudyVerb::kAttack}) {
       if (answer_of(entry, verb) == nullptr) {
@@ -71,23 +72,26 @@ class Tour {
 
   void run_verbs(const ProtocolEntry& entry) {
     entry.validate(experiment_);
-    refuse_missing_links(entry, experiment_);
+    verbs::refuse_missing_links(entry, experiment_);
     const bool has_model = !experiment_.verify.models.empty();
-    proof_ = proof_of(entry.name, command_.source);
+    proof_ = verbs::proof_of(entry.name, command_.source);
     has_model || proof_ ? take("verify", [this] { return verify(); }) : leave_out("verify", "no model under /verify");
-    take("explore", [&] { return explore_for_tour(entry, experiment_, options_); });
+    take("explore", [&] { return verbs::explore_for_tour(entry, experiment_, options_); });
     take("simulate", [&] { return entry.simulate(experiment_, options_); });
     const std::size_t simulated = results_.size() - 1;
     take("attack", [&] { return attack(entry); });
     take("up", [&] {
-      return run_cluster(experiment_, entry, options_, command_.out / "up", 0, {}, listener_.watch_cluster());
+      return deploy::run_cluster(experiment_, entry, options_, command_.out / "up", 0, {}, listener_.watch_cluster());
     });
-    const bool mapped = (has_model && entry.project != nullptr) || (proof_ && refinement_of(entry.name) != nullptr);
+    const bool mapped =
+        (has_model && entry.project != nullptr) || (proof_ && verbs::refinement_of(entry.name) != nullptr);
     mapped ? conform_all(entry, results_[simulated], results_.back())
            : leave_out("conform", has_model || proof_ ? "no map to a model" : "no model under /verify");
   }
 
-  VerbResult result_of(std::string_view verb) const { return empty_result(verb, experiment_.file, options_.seed); }
+  VerbResult result_of(std::string_view verb) const {
+    return verbs::empty_result(verb, experiment_.file, options_.seed);
+  }
 
   void take(std::string_view verb, const std::function<VerbResult()>& run) {
     VerbResult result = result_of(verb);
@@ -116,12 +120,12 @@ class Tour {
 
   void keep(VerbResult result) {
     // The simulation has used them, and the scope of `up` says that its links add no delay or loss.
-    if (result.verb == "up") forget_ignored_settings("/network/", result);
-    result = with_scenarios(std::move(result));
+    if (result.verb == "up") experiment::forget_ignored_settings("/network/", result);
+    result = verbs::with_scenarios(std::move(result));
     result.file = experiment_.file.string();
     Command of_part = command_;
     of_part.required.reset();
-    settle_result(of_part, result);
+    verbs::settle_result(of_part, result);
     try {
       listener_.keep_step(result);
     } catch (const EnvironmentError& error) {  // what was found is told all the same
@@ -138,7 +142,7 @@ class Tour {
     if (processes > 10) options.runs = std::max<std::uint64_t>(100, kRunsOfTen * 100 / (processes * processes));
     Command step = command_;
     step.verb = "attack";
-    Campaigns in_memory(step, *options.stop);
+    verbs::Campaigns in_memory(step, *options.stop);
     return attack_instance(in_memory, experiment_, options);
   }
 
@@ -147,31 +151,33 @@ class Tour {
     options.threads = command_.threads;
     if (!experiment_.verify.resilience.empty()) options.resilience = experiment_.verify.resilience;
     if (command_.timeout_seconds > 0) options.timeout_seconds = command_.timeout_seconds;
-    const StopRelay relay(*options_.stop);
+    const experiment::StopRelay relay(*options_.stop);
     options.stop = relay.token();
     const auto begin = std::chrono::steady_clock::now();
     std::error_code absent;
     std::filesystem::remove(command_.out / "index.html", absent);  // a forced stop must not leave an earlier page
     StopGuard guard(command_, listener_, "tour", "all", relay.token());
-    std::vector<ModelResult> models = read_verified_models(options);
-    verify_models(models, options, [&](const ModelResult& model, const SpecResult& spec) {
+    std::vector<verbs::ModelResult> models = read_verified_models(options);
+    verbs::verify_models(models, options, [&](const verbs::ModelResult& model, const SpecResult& spec) {
       const std::string name = "verify." + (models.size() > 1 ? model.name + "." : "") + spec.spec;
       guard.update([&](VerbResult& partial) {
         partial.verdicts.push_back({name, spec.verdict, spec.seconds, spec.reason, spec.engine});
       });
     });
-    for (ModelResult& model : models)
-      for (const SpecResult& spec : model.specs) store_counterexample(model, spec, command_.out);
-    store_schedules(models, command_.out, options);
-    VerbResult result = to_verb_result(models, experiment_.file.string());
-    if (proof_) plugin<FirstOrderEngines>().prove(*proof_, {deadline_after(options.timeout_seconds), relay.token(), command_.threads}, result);
+    for (verbs::ModelResult& model : models)
+      for (const SpecResult& spec : model.specs) verbs::store_counterexample(model, spec, command_.out);
+    verbs::store_schedules(models, command_.out, options);
+    VerbResult result = verbs::to_verb_result(models, experiment_.file.string());
+    if (proof_)
+      modules::plugin<verbs::FirstOrderEngines>().prove(
+          *proof_, {deadline_after(options.timeout_seconds), relay.token(), command_.threads}, result);
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     return result;
   }
 
-  std::vector<ModelResult> read_verified_models(const VerifyOptions& options) const {
+  std::vector<verbs::ModelResult> read_verified_models(const VerifyOptions& options) const {
     try {
-      return read_models(experiment_.verify.models, options);
+      return verbs::read_models(experiment_.verify.models, options);
     } catch (const InputError& error) {
       if (error.file() != "--resilience") throw;
       throw InputError(experiment_.file.string(), "/verify/resilience",
@@ -182,19 +188,20 @@ class Tour {
   // What was simulated and what really ran, each held against the models that the protocol is mapped to.
   void conform_all(const ProtocolEntry& entry, const VerbResult& simulated, const VerbResult& real) {
     VerbResult all = result_of("conform");
-    for (const KeptTrace& kept : simulated.traces) conform_one(entry, kept, "simulated", all);
-    for (const KeptTrace& kept : real.traces) conform_one(entry, kept, "real", all);
+    for (const experiment::KeptTrace& kept : simulated.traces) conform_one(entry, kept, "simulated", all);
+    for (const experiment::KeptTrace& kept : real.traces) conform_one(entry, kept, "real", all);
     keep(std::move(all));
   }
 
-  void conform_one(const ProtocolEntry& entry, const KeptTrace& kept, const std::string& kind, VerbResult& all) {
+  void conform_one(const ProtocolEntry& entry, const experiment::KeptTrace& kept, const std::string& kind,
+                   VerbResult& all) {
     for (const std::filesystem::path& file : experiment_.verify.models) {
-      const ThresholdAutomaton model = read_model_file(file);
+      const ThresholdAutomaton model = verbs::read_model_file(file);
       if (std::find(entry.models.begin(), entry.models.end(), model.name) == entry.models.end()) continue;
-      add_conformance(conform_trace(kept.trace, kept.name, model, *options_.stop), kind, model.name, all);
+      add_conformance(verbs::conform_trace(kept.trace, kept.name, model, *options_.stop), kind, model.name, all);
     }
-    if (!proof_ || refinement_of(entry.name) == nullptr) return;
-    const VerbResult one = conform_first_order(command_, kept.trace, kept.name, *options_.stop);
+    if (!proof_ || verbs::refinement_of(entry.name) == nullptr) return;
+    const VerbResult one = verbs::conform_first_order(command_, kept.trace, kept.name, *options_.stop);
     const std::string name = proof_->file.filename().string();
     if (one.facts.contains("out_of_scope")) {
       all.facts["not_applicable"] = fmt::format("out of the scope of {}: {}", name, one.facts.at("out_of_scope"));
@@ -219,7 +226,7 @@ class Tour {
     std::map<std::string, Strength> best;
     for (const VerbResult& result : results_)
       for (const PropertyVerdict& verdict : result.verdicts)
-        if (verdict.verdict == Verdict::kHolds && verb_row(result.verb).has(VerbRow::kMakesRuns))
+        if (verdict.verdict == Verdict::kHolds && verbs::verb_row(result.verb).has(verbs::VerbRow::kMakesRuns))
           best[verdict.property] = std::max(best[verdict.property], verdict.strength);
     return best.empty() ? Strength::kSampled
                         : std::ranges::min_element(best, {}, &decltype(best)::value_type::second)->second;
@@ -231,19 +238,19 @@ class Tour {
       whole.verdicts.push_back(std::move(verdict));
     }
     for (const auto& [name, value] : result.metrics) whole.metrics[result.verb + "." + name] = value;
-    world::Scope scope = scope_of(result);
+    world::Scope scope = experiment::scope_of(result);
     for (auto* items : {&scope.on, &scope.off, &scope.limits})
       for (world::Scope::Item& item : *items) item = {result.verb + "." + item.name, result.verb + ": " + item.text};
-    add_scope(scope, whole);
-    merge_gaps(result, whole);
+    experiment::add_scope(scope, whole);
+    experiment::merge_gaps(result, whole);
     whole.seconds += result.seconds;
   }
 
   const Command& command_;
-  Listener& listener_;
+  verbs::Listener& listener_;
   Experiment experiment_;
   VerbOptions options_;
-  std::optional<Proof> proof_;
+  std::optional<verbs::Proof> proof_;
   std::vector<VerbResult> results_;
   std::string unstored_;  // why, where a result could not be stored
 };
@@ -254,4 +261,4 @@ VerbOutcome tour_protocol(const VerbCall& call) {
   return Tour(call).run();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

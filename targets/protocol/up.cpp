@@ -21,7 +21,7 @@
 #include "verbs/sweep/quantas/quantas.hpp"
 #include "verbs/sweep/sweep_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -47,7 +47,7 @@ std::vector<tcp::Address> ssh_addresses(const Experiment& experiment) {
   std::vector<tcp::Address> addresses;
   for (const Place& host : experiment.place().require("deploy").require("hosts").elements()) {
     addresses.push_back(tcp::parse_address(host.text(), host.file(), host.path()));
-    if (!is_host_name(addresses.back().host))
+    if (!cluster::is_host_name(addresses.back().host))
       host.fail("expected a host name or an IP address before the port, found " + host.json().dump());
   }
   return addresses;
@@ -66,12 +66,14 @@ VerbOutcome tell_commands(const VerbCall& call, const Experiment& experiment, co
   const std::uint32_t processes = entry.processes(experiment);
   if (experiment.deploy.hosts.empty())
     experiment.place().fail_at("deploy", "expected member hosts: --ssh needs an address for each node");
-  if (hosted_protocol() != nullptr)
+  if (verbs::hosted_protocol() != nullptr)
     throw InputError("command line", "--ssh", "expected a protocol in C++; --hosts copies any other to the hosts");
   const std::vector<tcp::Address> addresses = ssh_addresses(experiment);
   // The remote shell splits the words after the host again; they are constants and numbers.
-  const auto print = [&](const std::vector<std::string>& words) { call.listener.answer(shell_line(words) + '\n'); };
-  const std::vector<std::string> source = user_module_arguments();
+  const auto print = [&](const std::vector<std::string>& words) {
+    call.listener.answer(cluster::shell_line(words) + '\n');
+  };
+  const std::vector<std::string> source = modules::user_module_arguments();
   const auto print_start = [&](std::vector<std::string> words) {
     if (!source.empty()) words.insert(words.end(), {"--source", "parley/protocol.so"});
     print(words);
@@ -80,7 +82,8 @@ VerbOutcome tell_commands(const VerbCall& call, const Experiment& experiment, co
   if (std::filesystem::exists(folder / "keys"))
     throw EnvironmentError((folder / "keys").string() +
                            " holds keys that may be in use: move them away, or choose another folder with --out");
-  make_cluster_folder(experiment, processes, addresses, folder, command.seed.value_or(experiment.seed.value_or(1)));
+  deploy::make_cluster_folder(experiment, processes, addresses, folder,
+                              command.seed.value_or(experiment.seed.value_or(1)));
   for (std::uint32_t id = 0; id < processes; ++id) {
     const std::string& host = addresses[std::min<std::size_t>(id, addresses.size() - 1)].host;
     const std::string copied = host.find(':') == std::string::npos ? host : "[" + host + "]";  // as scp has it
@@ -88,7 +91,7 @@ VerbOutcome tell_commands(const VerbCall& call, const Experiment& experiment, co
     print({"scp", scp_source(folder / "cluster.json"), copied + ":parley/"});
     print({"scp", "-p", scp_source(folder / "keys" / fmt::format("{}.key", id)), copied + ":parley/keys/"});
     if (!source.empty()) print({"scp", scp_source(source.back()), copied + ":parley/protocol.so"});
-    if (id < experiment.n || !serves_outside(experiment, entry)) {
+    if (id < experiment.n || !deploy::serves_outside(experiment, entry)) {
       print_start({"ssh", host, "parley", "node", "--cluster", "parley/cluster.json", "--id", std::to_string(id),
                    "--out", "parley/run"});
     } else if (id + 1 == processes) {
@@ -96,7 +99,7 @@ VerbOutcome tell_commands(const VerbCall& call, const Experiment& experiment, co
                    "--out", "parley/gateway"});
     }
   }
-  return only_status(kExitHolds);
+  return only_status(experiment::kExitHolds);
 }
 
 }  // namespace
@@ -105,29 +108,29 @@ VerbOutcome up_protocol(const VerbCall& call) {
   const auto& [command, stop, listener] = call;
   if (names_finding(command)) return {run_up_finding(command, stop)};
   const std::filesystem::path& file = command.files.front();
-  const nlohmann::json document = document_of(command);
-  if (is_quantas(document)) return plugin<QuantasPlugin>().up(call, document);
-  if (command.runs || !command.own<SweepCommand>().only.empty())
+  const nlohmann::json document = verbs::document_of(command);
+  if (experiment::is_quantas(document)) return modules::plugin<QuantasPlugin>().up(call, document);
+  if (command.runs || !command.own<verbs::SweepCommand>().only.empty())
     throw InputError("command line", command.runs ? "--runs" : "--only",
                      "`up` takes this for sweeps, QUANTAS documents and --hosts only");
-  Experiment experiment = parse_experiment(document, file);
-  const ProtocolEntry& entry = find_protocol(experiment);
+  Experiment experiment = experiment::parse_experiment(document, file);
+  const ProtocolEntry& entry = verbs::find_protocol(experiment);
   entry.validate(experiment);
-  refuse_missing_links(entry, experiment);
-  const ClusterCommand& given = command.own<ClusterCommand>();
+  verbs::refuse_missing_links(entry, experiment);
+  const deploy::ClusterCommand& given = command.own<deploy::ClusterCommand>();
   if (given.ssh) return tell_commands(call, experiment, entry);
-  if (const std::string obstacle = why_too_large(experiment, entry); !obstacle.empty())
+  if (const std::string obstacle = deploy::why_too_large(experiment, entry); !obstacle.empty())
     throw InputError(file.string(), "/n", obstacle);
-  LocalClusterOptions cluster_options;
+  deploy::LocalClusterOptions cluster_options;
   cluster_options.netns = given.netns;
-  cluster_options.whole_time = serves_outside(experiment, entry);
+  cluster_options.whole_time = deploy::serves_outside(experiment, entry);
   if (!given.metrics.empty()) {
     cluster_options.metrics = first_metrics(given.metrics, entry.processes(experiment));
     if (!given.netns) require_free_ports(*cluster_options.metrics, entry.processes(experiment));
   }
-  return {.result = run_cluster(experiment, entry, verb_options(command, experiment, stop), command.out / "up",
-                                given.seconds, cluster_options, listener.watch_cluster()),
+  return {.result = deploy::run_cluster(experiment, entry, verbs::verb_options(command, experiment, stop),
+                                        command.out / "up", given.seconds, cluster_options, listener.watch_cluster()),
           .page = VerbOutcome::Page::kRealRun};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

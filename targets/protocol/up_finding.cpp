@@ -11,7 +11,7 @@
 #include "verbs/replay/read_traces.hpp"
 #include "verbs/sweep/sweep_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 bool names_scenario(const Command& command) {
@@ -24,39 +24,40 @@ void add_played_scenario(const VerbResult& played, VerbResult& result) {
   const bool has_passed = tested.verdict == Verdict::kHolds;
   // A fix often takes the outputs away. `test` has then found its evidence in runs around the scenario.
   for (const PropertyVerdict& verdict : std::vector(result.verdicts))
-    if (has_passed && is_untested(verdict)) set_aside(verdict.property, result);
-  if (exit_status(result) != kExitViolated)
+    if (has_passed && experiment::is_untested(verdict)) experiment::set_aside(verdict.property, result);
+  if (experiment::exit_status(result) != experiment::kExitViolated)
     result.verdicts.push_back(
         {"scenario", has_passed ? Verdict::kHolds : Verdict::kUnknown, 0, "in the interpreter: " + tested.note});
   std::vector<std::string> skipped = played.lines;
   std::erase_if(skipped, [](const std::string& line) { return line.find("--strict") != std::string::npos; });
-  if (played.metrics.at("skipped_lines") > 0) add_missed_faults(skipped, result);
+  if (played.metrics.at("skipped_lines") > 0) experiment::add_missed_faults(skipped, result);
 }
 
 }  // namespace
 
 bool names_finding(const Command& command) {
-  if (command.own<ClusterCommand>().ssh) return false;
+  if (command.own<deploy::ClusterCommand>().ssh) return false;
   if (names_scenario(command)) return true;
   if (!command.files.front().string().ends_with(".trace.jsonl")) return false;
-  const nlohmann::json header = header_of_trace(command.files.front());
+  const nlohmann::json header = experiment::header_of_trace(command.files.front());
   const std::string engine = support::text_or_empty(header, "engine");
   const bool is_planned_run = engine.empty() || engine == "simulate" || engine == "node";
   return !is_planned_run || header.contains("violation") || header.contains("failure");
 }
 
 VerbResult run_up_finding(const Command& command, const std::atomic<bool>& stop,
-                          const std::function<VerbResult(const StagedFinding&)>& follow) {
+                          const std::function<VerbResult(const deploy::StagedFinding&)>& follow) {
   for (const auto& [option, is_given] : {std::pair("--runs", command.runs.has_value()),
-                                         {"--only", !command.own<SweepCommand>().only.empty()},
-                                         {"--metrics", !command.own<ClusterCommand>().metrics.empty()}})
+                                         {"--only", !command.own<verbs::SweepCommand>().only.empty()},
+                                         {"--metrics", !command.own<deploy::ClusterCommand>().metrics.empty()}})
     if (is_given) throw InputError("command line", option, "expected an experiment; a finding is followed once");
   const std::filesystem::path& file = command.files.front();
   std::optional<VerbResult> played;
   if (names_scenario(command)) played = play_scenario(command, stop);
-  const StagedFinding finding = played ? stage_finding(played->traces.front().trace, file, {})
-                                       : stage_finding(read_traces({file}).trace, file, command.settings);
-  refuse_missing_links(find_protocol(finding.cluster), finding.cluster);
+  const deploy::StagedFinding finding =
+      played ? deploy::stage_finding(played->traces.front().trace, file, {})
+             : deploy::stage_finding(verbs::read_traces({file}).trace, file, command.settings);
+  verbs::refuse_missing_links(verbs::find_protocol(finding.cluster), finding.cluster);
   VerbResult result = follow(finding);
   result.file = file.string();
   if (played) add_played_scenario(*played, result);
@@ -64,21 +65,22 @@ VerbResult run_up_finding(const Command& command, const std::atomic<bool>& stop,
 }
 
 VerbResult run_up_finding(const Command& command, const std::atomic<bool>& stop) {
-  return run_up_finding(command, stop, [&](const StagedFinding& finding) {
-    const ProtocolEntry& entry = find_protocol(finding.cluster);
-    if (const std::string obstacle = why_too_large(finding.cluster, entry); !obstacle.empty())
+  return run_up_finding(command, stop, [&](const deploy::StagedFinding& finding) {
+    const ProtocolEntry& entry = verbs::find_protocol(finding.cluster);
+    if (const std::string obstacle = deploy::why_too_large(finding.cluster, entry); !obstacle.empty())
       throw InputError(command.files.front().string(), "/n", obstacle);
-    LocalClusterOptions options;
-    options.netns = command.own<ClusterCommand>().netns;
+    deploy::LocalClusterOptions options;
+    options.netns = command.own<deploy::ClusterCommand>().netns;
     options.trace = false;
     options.follows = true;
-    LocalCluster cluster(finding.cluster, entry.processes(finding.cluster), command.out / "up", finding.trace.seed,
-                         options);
-    FaultyKeys keys = load_faulty_keys(cluster.files().path, finding.faulty);
-    VerbResult result = follow_finding(cluster, finding, std::move(keys), command.own<ClusterCommand>().seconds, stop);
+    deploy::LocalCluster cluster(finding.cluster, entry.processes(finding.cluster), command.out / "up",
+                                 finding.trace.seed, options);
+    deploy::FaultyKeys keys = deploy::load_faulty_keys(cluster.files().path, finding.faulty);
+    VerbResult result =
+        deploy::follow_finding(cluster, finding, std::move(keys), command.own<deploy::ClusterCommand>().seconds, stop);
     cluster.stop();
     return result;
   });
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -6,14 +6,14 @@
 #include "deploy/cluster/conductor.hpp"
 #include "verbs/command/command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Any other trace stands for its experiment.
 bool names_finding(const Command& command);
 
 // `follow` makes the cluster and calls follow_finding(). The second runs it on this machine.
 VerbResult run_up_finding(const Command& command, const std::atomic<bool>& stop,
-                          const std::function<VerbResult(const StagedFinding&)>& follow);
+                          const std::function<VerbResult(const deploy::StagedFinding&)>& follow);
 VerbResult run_up_finding(const Command& command, const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -5,7 +5,7 @@
 #include "targets/core/target.hpp"
 #include "verbs/sweep/quantas/quantas.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 VerbOutcome explore_protocol(const VerbCall& call);
 VerbOutcome attack_protocol(const VerbCall& call);
@@ -22,7 +22,7 @@ VerbOutcome manage_members(const VerbCall& call);
 VerbOutcome up_quantas(const VerbCall& call, const nlohmann::json& document);
 
 // One campaign of `attack`. `tag` is part of the names of its files.
-VerbResult attack_instance(Campaigns& campaigns, const Experiment& experiment, const VerbOptions& options,
+VerbResult attack_instance(verbs::Campaigns& campaigns, const Experiment& experiment, const VerbOptions& options,
                            const std::string& tag = {});
 
 // Whether `up` or `load` makes one run on this machine, and reports it as such. Throws InputError.
@@ -32,20 +32,20 @@ VerbOutcome run_on_hosts(const VerbCall& call);
 // `replay --break`: executes the trace once and traps before the step. Without a debugger, starts gdb to do that.
 int replay_to_breakpoint(const Command& command, std::size_t step, char** argv);
 
-struct StoresPlugin : Plugin {
+struct StoresPlugin : modules::Plugin {
   static constexpr const char* kName = "stores";
   decltype(&load_store) load = load_store;
   decltype(&serve_store) gateway = serve_store;
   decltype(&manage_members) member = manage_members;
 };
 
-struct HostsVerbs : Plugin {
+struct HostsVerbs : modules::Plugin {
   static constexpr const char* kName = "hosts";
   decltype(&run_on_hosts) run = run_on_hosts;
 };
 
-struct QuantasPlugin : QuantasReader {
+struct QuantasPlugin : verbs::QuantasReader {
   decltype(&up_quantas) up = up_quantas;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

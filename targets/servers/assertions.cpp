@@ -23,19 +23,20 @@ std::optional<bool> flag_in(std::string_view object, std::string_view name) {
 Assertions::Assertions(const Description& description) : rules_(description.log_rules) {
   for (const LogRule& rule : rules_) declare(rule.property(), !rule.forbids());
   if (description.reads_assertions)
-    verdicts_[kAssertionsRead] = unknown_verdict(kAssertionsRead, cli::VerdictReason::kNotWitnessed,
-                                                 "no program wrote an assertion; is its SDK enabled?");
+    verdicts_[kAssertionsRead] = experiment::unknown_verdict(kAssertionsRead, experiment::VerdictReason::kNotWitnessed,
+                                                             "no program wrote an assertion; is its SDK enabled?");
 }
 
 void Assertions::declare(const std::string& property, bool must_be_seen) {
-  verdicts_.try_emplace(
-      property, must_be_seen ? unknown_verdict(property, cli::VerdictReason::kNotWitnessed, "no run has shown it")
-                             : cli::PropertyVerdict{property, Verdict::kHolds});
+  verdicts_.try_emplace(property, must_be_seen
+                                      ? experiment::unknown_verdict(property, experiment::VerdictReason::kNotWitnessed,
+                                                                    "no run has shown it")
+                                      : PropertyVerdict{property, Verdict::kHolds});
 }
 
-void Assertions::witness(const std::string& property, cli::VerdictReason reason) {
-  cli::PropertyVerdict& found = verdicts_.at(property);
-  if (found.reason == cli::VerdictReason::kNotWitnessed)
+void Assertions::witness(const std::string& property, experiment::VerdictReason reason) {
+  PropertyVerdict& found = verdicts_.at(property);
+  if (found.reason == experiment::VerdictReason::kNotWitnessed)
     found = {.property = property, .verdict = Verdict::kHolds, .reason = reason};
 }
 
@@ -49,7 +50,7 @@ bool Assertions::take_log(std::uint32_t node, const std::string& line) {
   bool violates = false;
   for (const LogRule& rule : rules_) {
     if (!rule.matches(line)) continue;
-    witness(rule.property(), cli::VerdictReason::kWitnessed);
+    witness(rule.property(), experiment::VerdictReason::kWitnessed);
     if (rule.forbids())
       violates |= violate(rule.property(), fmt::format("n{} logged: {}", node, foreign::excerpt(line, 300)));
   }
@@ -72,7 +73,7 @@ bool Assertions::take_sdk_output(std::uint32_t node, std::string_view line) {
         fmt::format("n{} wrote a line that is no assertion: {}", node, foreign::excerpt(line))};
     return false;
   }
-  witness(kAssertionsRead, cli::VerdictReason::kWitnessed);
+  witness(kAssertionsRead, experiment::VerdictReason::kWitnessed);
   const std::string property = property_name("assert_", text_in(assertion, "message"));
   if (const std::pair kind(type, *must_hit); kinds_.try_emplace(property, kind).first->second != kind)
     verdicts_[kAssertionsRead] = {kAssertionsRead, Verdict::kUnknown, 0,
@@ -80,7 +81,7 @@ bool Assertions::take_sdk_output(std::uint32_t node, std::string_view line) {
   declare(property, *must_hit);
   if (!*hit || (type == "sometimes" && !*condition)) return false;
   if (type == "reachability" ? *must_hit : *condition) {
-    witness(property, type == "always" ? cli::VerdictReason::kNone : cli::VerdictReason::kWitnessed);
+    witness(property, type == "always" ? experiment::VerdictReason::kNone : experiment::VerdictReason::kWitnessed);
     return false;
   }
   const std::string_view place = foreign::member_of(assertion, "location");
@@ -90,8 +91,8 @@ bool Assertions::take_sdk_output(std::uint32_t node, std::string_view line) {
                                             600));
 }
 
-std::vector<cli::PropertyVerdict> Assertions::verdicts() const {
-  std::vector<cli::PropertyVerdict> all;
+std::vector<PropertyVerdict> Assertions::verdicts() const {
+  std::vector<PropertyVerdict> all;
   all.reserve(verdicts_.size());
   for (const auto& [property, verdict] : verdicts_) all.push_back(verdict);
   return all;

@@ -14,16 +14,16 @@ class Assertions {
   bool take_log(std::uint32_t node, const std::string& line);
   bool take_sdk_output(std::uint32_t node, std::string_view line);
 
-  std::vector<cli::PropertyVerdict> verdicts() const;
+  std::vector<PropertyVerdict> verdicts() const;
   bool is_violated() const { return is_violated_; }
 
  private:
   void declare(const std::string& property, bool must_be_seen);
-  void witness(const std::string& property, cli::VerdictReason reason);
+  void witness(const std::string& property, experiment::VerdictReason reason);
   bool violate(const std::string& property, std::string note);
 
   const std::vector<LogRule>& rules_;
-  std::map<std::string, cli::PropertyVerdict> verdicts_;
+  std::map<std::string, PropertyVerdict> verdicts_;
   std::map<std::string, std::pair<std::string, bool>> kinds_;  // by property: its type, and whether it must be hit
   bool is_violated_ = false;
 };

@@ -29,7 +29,7 @@ std::string date_text(std::int64_t date) {
   return {text.data(), std::strftime(text.data(), text.size(), kDateFormat, gmtime_r(&time, &parts))};
 }
 
-std::int64_t read_date(const faults::Place& place) {
+std::int64_t read_date(const support::Place& place) {
   std::tm parts{};
   strptime(place.text().c_str(), kDateFormat, &parts);
   const std::int64_t date = timegm(&parts);

@@ -12,6 +12,6 @@ std::int64_t date_of_new_runs();
 // Such as 2026-05-01T23:00:00Z.
 std::string date_text(std::int64_t date);
 // Throws InputError.
-std::int64_t read_date(const faults::Place& place);
+std::int64_t read_date(const support::Place& place);
 
 }  // namespace parley::servers

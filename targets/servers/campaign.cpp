@@ -54,7 +54,7 @@ void confirm(const Testbed& testbed, Run& run) {
       run.notes.insert("two runs of one seed differed only in their files, first " + file);
     return run.verdicts.push_back({kRepeats, Verdict::kHolds});
   }
-  for (cli::PropertyVerdict& found : run.verdicts)
+  for (PropertyVerdict& found : run.verdicts)
     if (found.verdict == Verdict::kViolated && again.violation(found.property) == nullptr)
       found = {found.property, Verdict::kUnknown, 0, "violated in a run that did not repeat\n" + found.note};
   run.verdicts.push_back(
@@ -114,7 +114,7 @@ std::vector<Plan> with_fewer_faults(const Plan& plan, std::uint64_t seeds) {
 
 // How a server crashed or stalled.
 std::set<std::string> symptom_of(const Run& run) {
-  const cli::PropertyVerdict& found = *run.violation();
+  const PropertyVerdict& found = *run.violation();
   driver::Cause symptom;
   if (found.property == kStaysUp) symptom.needs = driver::crash_symptom_in(run.exit_log);
   if (found.property == "recovery") symptom.add_last_error(found.note);
@@ -167,7 +167,7 @@ std::optional<driver::Example> example_of(const Testbed& testbed, const Campaign
   const auto run = std::make_shared<const Run>(std::move(made));
   const auto present = [&options, run](const std::string& stem) { return options.present(*run, stem); };
   if (run->violation() == nullptr) {
-    const cli::PropertyVerdict* undecided = driver::first_undecided(run->verdicts);
+    const PropertyVerdict* undecided = driver::first_undecided(run->verdicts);
     if (undecided == nullptr) return std::nullopt;
     return driver::Example{{undecided->property}, false, present};
   }
@@ -195,7 +195,7 @@ driver::Batch run_job(const Testbed& testbed, const CampaignOptions& options, co
   if (run.verdicts.empty()) return batch;  // it was stopped
   if (job.number == 0 && !run.gap.empty()) batch.ending = driver::Ending::kUndecided;
   batch.result.verdicts = run.verdicts;
-  for (cli::PropertyVerdict& found : batch.result.verdicts)
+  for (PropertyVerdict& found : batch.result.verdicts)
     if (found.verdict == Verdict::kHolds) found.note.clear();
   batch.result.metrics = run.metrics;
   count_for_scope(run, batch.result);

@@ -10,7 +10,7 @@ struct CampaignOptions {
   std::function<Plan(std::uint64_t run)> plan_of;
   bool shrinks = false;
   // Returns the lines and files that tell of a run, under this name.
-  std::function<cli::VerbResult(const Run& run, const std::string& name)> present;
+  std::function<VerbResult(const Run& run, const std::string& name)> present;
   // Optional. It sees the first run, even an interrupted one, and may refuse a cluster that has not started.
   std::function<void(const Run& run)> inspect_first = {};
 };

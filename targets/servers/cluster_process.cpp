@@ -56,7 +56,7 @@ double reap_child(pid_t pid) {
 }
 
 ClusterProcess::ClusterProcess(const Description& description, bool is_virtual, const Plan& plan) {
-  const std::filesystem::path tracer = cli::installation().modules / "parley-tracer";
+  const std::filesystem::path tracer = modules::installation().modules / "parley-tracer";
   if (!exists(tracer)) throw EnvironmentError("--servers needs a Parley built with libseccomp");
   if (is_virtual && !kHasVirtualTime) throw EnvironmentError("--virtual-time needs x86-64; leave it out");
   const Words words{tracer,
@@ -65,7 +65,7 @@ ClusterProcess::ClusterProcess(const Description& description, bool is_virtual, 
                     std::to_string(description.nodes.size()),
                     std::to_string(plan.seed),
                     description.folder(),
-                    cli::installation().data / "python",
+                    modules::installation().data / "python",
                     std::to_string(static_cast<int>(plan.edition)),
                     std::to_string(plan.date.value_or(foreign::kFirstEditionDate))};
   socket_ = spawn_with_socket(words, pid_);

@@ -16,7 +16,7 @@
 namespace parley::servers {
 namespace {
 
-using faults::Place;
+using support::Place;
 
 std::vector<std::pair<std::string, Place>> members_of(const Place& document, std::string_view name) {
   return document.has(name) ? document.require(name).members() : std::vector<std::pair<std::string, Place>>();

@@ -77,7 +77,7 @@ struct Description {
 inline constexpr const char* kEnvironmentFingerprint = "the environment (PATH)";
 
 // `assignments` are NAME=VALUE for variables. Both throw InputError.
-Description parse_description(const faults::Place& document, const faults::Place& overrides,
+Description parse_description(const support::Place& document, const support::Place& overrides,
                               const std::vector<std::string>& assignments);
 // Its path outside the nodes' sandbox. Throws InputError.
 std::string find_program(const Description& description, const std::string& name);

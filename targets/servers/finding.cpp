@@ -13,18 +13,18 @@ constexpr std::uint64_t kLastOfFirstEdition = 3;
 
 std::string finding_text(const Finding& finding) {
   const bool is_first_edition = finding.plan.edition == foreign::Edition::kFirst;
-  return faults::write_json({{"parley_servers", is_first_edition ? kLastOfFirstEdition : kFindingVersion},
-                             {"time", finding.is_virtual ? "virtual" : "real"},
-                             {"settings", finding.description.settings.to_json()},
-                             {"plan", plan_to_json(finding.plan)},
-                             {"property", finding.property},
-                             {"digest", finding.digest},
-                             {"programs", finding.fingerprints}},
-                            2) +
+  return support::write_json({{"parley_servers", is_first_edition ? kLastOfFirstEdition : kFindingVersion},
+                              {"time", finding.is_virtual ? "virtual" : "real"},
+                              {"settings", finding.description.settings.to_json()},
+                              {"plan", plan_to_json(finding.plan)},
+                              {"property", finding.property},
+                              {"digest", finding.digest},
+                              {"programs", finding.fingerprints}},
+                             2) +
          '\n';
 }
 
-Finding read_finding(const faults::Place& file, const faults::Place& description,
+Finding read_finding(const support::Place& file, const support::Place& description,
                      const std::vector<std::string>& assignments) {
   if (!file.json().contains("parley_servers")) file.fail("expected a .faults.json file of attack --servers");
   const std::uint64_t version = file.require("parley_servers").whole(1);

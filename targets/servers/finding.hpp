@@ -17,7 +17,7 @@ struct Finding {
 
 std::string finding_text(const Finding& finding);
 // With the description that the user has named. Throws InputError.
-Finding read_finding(const faults::Place& file, const faults::Place& description,
+Finding read_finding(const support::Place& file, const support::Place& description,
                      const std::vector<std::string>& assignments);
 // The recorded date and edition serve only to repeat the recorded run: the first of a test, with unchanged programs.
 Plan plan_to_test(const Finding& finding, const std::map<std::string, std::string>& fingerprints, bool is_first);

@@ -35,7 +35,7 @@ std::string as_characters(std::string_view bytes) {
 
 }  // namespace
 
-LogRule::LogRule(bool forbids, const std::string& name, const faults::Place& pattern)
+LogRule::LogRule(bool forbids, const std::string& name, const support::Place& pattern)
     : forbids_(forbids), property_(property_name(forbids ? "never_" : "sometimes_", name)), pattern_(pattern.text()) {
   if (pattern_.empty() || pattern_.find_first_of(std::string_view("\n\0", 2)) != std::string::npos)
     pattern.fail("expected a pattern for one line");

@@ -12,7 +12,7 @@ namespace parley::servers {
 class LogRule {
  public:
   // `pattern` is an extended regular expression. Throws InputError.
-  LogRule(bool forbids, const std::string& name, const faults::Place& pattern);
+  LogRule(bool forbids, const std::string& name, const support::Place& pattern);
 
   bool forbids() const { return forbids_; }
   const std::string& property() const { return property_; }

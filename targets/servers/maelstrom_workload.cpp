@@ -99,11 +99,11 @@ class MaelstromWorkload : public Workload {
   void end_final_reads() override { prefers_reads_ = false; }
   bool has_updated_after_faults() const override { return has_updated_after_faults_; }
 
-  std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
+  std::vector<PropertyVerdict> verdicts(bool has_ended) override {
     monitor_.check_registers();
     if (has_ended || 2 * monitor_.transactions.unchecked > monitor_.transactions.all.size())
       monitor_.check_transactions();
-    std::vector<cli::PropertyVerdict> all;
+    std::vector<PropertyVerdict> all;
     for (std::size_t index = property::kEcho; index < foreign::WorkloadMonitor::kProperties.size(); ++index)
       if (!monitor_.unpromised().contains(index) && index != property::kAvailability && index != property::kProgress)
         all.push_back(verdict_on(index, has_ended));
@@ -164,7 +164,7 @@ class MaelstromWorkload : public Workload {
     if (record_.has_registers) monitor_.time = std::max(monitor_.time, before);
   }
 
-  cli::PropertyVerdict verdict_on(std::size_t index, bool has_ended) const {
+  PropertyVerdict verdict_on(std::size_t index, bool has_ended) const {
     const PropertyInfo& info = foreign::WorkloadMonitor::kProperties[index];
     const std::string name(info.name);
     const bool is_lost = index == property::kDelivery && has_ended && has_lost_message();
@@ -173,7 +173,8 @@ class MaelstromWorkload : public Workload {
     if (monitor_.seen.contains(property::kUndecided))
       return {name, Verdict::kUnknown, 0, "the search reached its limit; lower --concurrency"};
     if (!tested_.contains(index))
-      return unknown_verdict(name, cli::VerdictReason::kNeverTested, "never tested: no reply bore on it");
+      return experiment::unknown_verdict(name, experiment::VerdictReason::kNeverTested,
+                                         "never tested: no reply bore on it");
     if (has_final_replies()) return {name, Verdict::kHolds};
     return {name, Verdict::kUnknown, 0,
             fmt::format("no final read of key {} succeeded", monitor_.unread.begin()->first)};

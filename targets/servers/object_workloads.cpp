@@ -51,13 +51,13 @@ class ObjectWorkload : public Workload {
     return fmt::format(R"({{"type":"{}","msg_id":{}{}}})", call.function, calls_.size(), members);
   }
 
-  std::vector<cli::PropertyVerdict> check_history(bool is_of_lock) {
-    std::vector<cli::PropertyVerdict> all;
+  std::vector<PropertyVerdict> check_history(bool is_of_lock) {
+    std::vector<PropertyVerdict> all;
     const auto parsed = objects::parse_objects(history_, "the history");
     for (const objects::Result& found : objects::check_object(parsed.value_or(objects::HistoryFile{is_of_lock, {}}))) {
       for (const std::size_t line : found.lines) evidence_.insert(invocations_.at(line));
       if (found.is_untested && found.verdict == Verdict::kUnknown) {
-        all.push_back(unknown_verdict(found.property, cli::VerdictReason::kNeverTested, found.note));
+        all.push_back(experiment::unknown_verdict(found.property, experiment::VerdictReason::kNeverTested, found.note));
       } else {
         all.push_back({found.property, found.verdict, 0, found.verdict == Verdict::kHolds ? "" : found.note});
       }
@@ -103,9 +103,9 @@ class SetWorkload : public ObjectWorkload {
   void leave_out(std::uint32_t node) override { next_reads_[node] = kNever; }
   void end_final_reads() override { has_ended_reads_ = true; }
 
-  std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
+  std::vector<PropertyVerdict> verdicts(bool has_ended) override {
     if (!has_ended) return {};
-    std::vector<cli::PropertyVerdict> all = check_history(false);
+    std::vector<PropertyVerdict> all = check_history(false);
     if (all.back().verdict == Verdict::kViolated && last_read_ < faults_end_ + recovery_ / 2)
       all.back() = {all.back().property, Verdict::kUnknown, 0,
                     "a read lacked elements, but no later one showed that they are lost"};
@@ -162,8 +162,8 @@ class LockWorkload : public ObjectWorkload {
   // Owners may wait in a queue, so it does not matter when this one asked.
   bool has_updated_after_faults() const override { return has_final_replies(); }
 
-  std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
-    return std::exchange(is_unchecked_, false) || has_ended ? check_history(true) : std::vector<cli::PropertyVerdict>();
+  std::vector<PropertyVerdict> verdicts(bool has_ended) override {
+    return std::exchange(is_unchecked_, false) || has_ended ? check_history(true) : std::vector<PropertyVerdict>();
   }
 
  private:

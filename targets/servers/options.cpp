@@ -4,7 +4,7 @@
 #include "experiment/glance.hpp"
 #include "targets/core/option_checks.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // The options of --bin that also override a description.
@@ -34,10 +34,10 @@ void declare_servers_options(CLI::App& app, Command& command) {
     for (const std::string& name : shared) {
       if (attack.count(name) == 0) continue;
       if (attack.count("--bin") + attack.count("--servers") == 0 &&
-          !lists_word("--nemesis --time-limit --node-count", name)) {
+          !experiment::lists_word("--nemesis --time-limit --node-count", name)) {
         // A description of servers is recognised by its members, so a syntax error in it also leads here.
         for (const std::string& file : attack.get_option("EXPERIMENT")->results())
-          if (file.ends_with(".json") && std::filesystem::is_regular_file(file)) read_json_file(file);
+          if (file.ends_with(".json") && std::filesystem::is_regular_file(file)) support::read_json_file(file);
         throw CLI::RequiresError(name, "--bin or --servers");
       }
       given.shared_options.insert(name);
@@ -55,4 +55,4 @@ const TargetType kServersTarget{
     "servers", open_in_plugin<ServersPlugin>, declare_servers_options, kSharedWithNodes,
     [](const Command& command) { return !command.own<ServersCommand>().description.empty(); }};
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -5,7 +5,7 @@
 
 #include "targets/foreign/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct ServersCommand {
   std::filesystem::path description;  // empty: none
@@ -19,9 +19,9 @@ extern const TargetType kServersTarget;
 // The entry point. Throws InputError.
 Target open_servers(Command command);
 
-struct ServersPlugin : Plugin {
+struct ServersPlugin : modules::Plugin {
   static constexpr const char* kName = "servers";
   decltype(&open_servers) open = open_servers;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

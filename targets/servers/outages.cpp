@@ -116,7 +116,7 @@ void Outages::measure_faults(Run& run) const {
 }
 
 std::set<CallId> Outages::check_bound(Run& run, const std::vector<Spell>& outages) const {
-  cli::PropertyVerdict& verdict = run.verdicts.emplace_back(cli::PropertyVerdict{kBoundedOutage, Verdict::kHolds});
+  PropertyVerdict& verdict = run.verdicts.emplace_back(PropertyVerdict{kBoundedOutage, Verdict::kHolds});
   for (const Spell& outage : outages) {
     verdict.note = fmt::format("no update succeeded for {:.2f} s from {:.3f} s on, with {} healthy (--max-outage {})",
                                seconds_of(outage.until - outage.from), seconds_of(outage.from),

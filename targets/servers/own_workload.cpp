@@ -107,8 +107,8 @@ class OwnWorkload : public Workload {
                       faults_told_ == unfinished ? nlohmann::json() : nlohmann::json(seconds_of(one.until))});
   }
 
-  std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
-    std::vector<cli::PropertyVerdict> all;
+  std::vector<PropertyVerdict> verdicts(bool has_ended) override {
+    std::vector<PropertyVerdict> all;
     if (!has_ended) return all;
     for (const nlohmann::json& found : python_.call({"check"})) {
       const std::string text = foreign::excerpt(found["text"].get<std::string>(), 1000);
@@ -116,13 +116,14 @@ class OwnWorkload : public Workload {
       if (found["verdict"] == "violated") all.push_back(violation(found["name"], text, found["operations"]));
       if (found["verdict"] == "unknown") all.push_back({found["name"], Verdict::kUnknown, 0, text});
       if (found["verdict"] == "untested")
-        all.push_back(unknown_verdict(found["name"], cli::VerdictReason::kNeverTested, "never tested: " + text));
+        all.push_back(experiment::unknown_verdict(found["name"], experiment::VerdictReason::kNeverTested,
+                                                  "never tested: " + text));
     }
     if (has_model_) {
       all.push_back(check_model());
       python_.call({"end_search"});
     }
-    for (cli::PropertyVerdict& found : all)
+    for (PropertyVerdict& found : all)
       if (found.verdict == Verdict::kHolds && final_calls_ > 0)
         found = {found.property, Verdict::kUnknown, 0,
                  fmt::format("{} final operation(s) never succeeded", final_calls_)};
@@ -155,8 +156,7 @@ class OwnWorkload : public Workload {
                             number, call.name, foreign::json_string(value), call.client % nodes_);
   }
 
-  cli::PropertyVerdict violation(const std::string& property, std::string note,
-                                 const std::vector<std::size_t>& numbers) {
+  PropertyVerdict violation(const std::string& property, std::string note, const std::vector<std::size_t>& numbers) {
     for (const std::size_t number : numbers) {
       const Call& call = calls_.at(number - 1);
       evidence_.emplace(call.client, number);
@@ -195,10 +195,10 @@ class OwnWorkload : public Workload {
     return numbers;
   }
 
-  cli::PropertyVerdict check_model() {
+  PropertyVerdict check_model() {
     constexpr std::uint64_t kMostSteps = 200'000;
     constexpr const char* kProperty = "linearizability";
-    cli::PropertyVerdict verdict{kProperty, Verdict::kHolds};
+    PropertyVerdict verdict{kProperty, Verdict::kHolds};
     for (const auto& [name, part] : histories_by_part()) {
       const PythonModel model(python_);
       const std::uint64_t limit = kMostSteps + part.size();

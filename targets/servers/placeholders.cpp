@@ -15,14 +15,14 @@ constexpr char kVerbatim = '\0';  // in a command: the next character has no mea
 
 class Expander {
  public:
-  Expander(const faults::Place& place, const Scope& scope, bool is_command)
+  Expander(const support::Place& place, const Scope& scope, bool is_command)
       : place_(place), scope_(scope), is_command_(is_command) {}
 
   std::string expand() const {
     std::string text;
     if (!place_.json().is_array()) text = place_.text();
     if (place_.json().is_array())
-      for (const faults::Place& line : place_.elements()) text += line.text() + '\n';
+      for (const support::Place& line : place_.elements()) text += line.text() + '\n';
     if (text.find('\0') != std::string::npos) place_.fail("expected no zero byte");
     std::string_view rest = text;
     return expand_part(rest, scope_.node, 0);
@@ -109,7 +109,7 @@ class Expander {
     return value;
   }
 
-  const faults::Place& place_;
+  const support::Place& place_;
   const Scope& scope_;
   bool is_command_;
 };
@@ -120,11 +120,11 @@ bool is_built_in_placeholder(std::string_view name) {
   return std::ranges::count(kValueNames, name) > 0;
 }
 
-std::string expand_text(const faults::Place& text, const Scope& scope) {
+std::string expand_text(const support::Place& text, const Scope& scope) {
   return Expander(text, scope, false).expand();
 }
 
-Words expand_command(const faults::Place& command, const Scope& scope) {
+Words expand_command(const support::Place& command, const Scope& scope) {
   const std::string text = Expander(command, scope, true).expand();
   Words words;
   std::optional<char> quote;

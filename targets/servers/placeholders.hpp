@@ -24,8 +24,8 @@ using Words = std::vector<std::string>;
 bool is_built_in_placeholder(std::string_view name);
 
 // Both take a string, or a list of strings: the lines of a text, or the parts of a command. They throw InputError.
-std::string expand_text(const faults::Place& text, const Scope& scope);
+std::string expand_text(const support::Place& text, const Scope& scope);
 // Empty if the node has no such command.
-Words expand_command(const faults::Place& command, const Scope& scope);
+Words expand_command(const support::Place& command, const Scope& scope);
 
 }  // namespace parley::servers

@@ -214,18 +214,18 @@ void move_actions_onto_failing_disks(Plan& plan, const Description& description,
   }
 }
 
-std::vector<std::string> read_targets(const faults::Place& list, std::uint32_t nodes) {
+std::vector<std::string> read_targets(const support::Place& list, std::uint32_t nodes) {
   std::vector<std::string> known{"busiest", "quietest", "all"};
   for (std::uint32_t node = 0; node < nodes; ++node) known.push_back(foreign::host_name(node, nodes));
   std::vector<std::string> names;
-  for (const faults::Place& name : list.elements())
+  for (const support::Place& name : list.elements())
     if (std::ranges::count(known, names.emplace_back(name.text())) == 0)
       name.fail("expected busiest, quietest, all or a node's name");
   if (names.empty()) list.fail("expected at least one node");
   return names;
 }
 
-Fault read_fault(const faults::Place& place, std::uint32_t nodes) {
+Fault read_fault(const support::Place& place, std::uint32_t nodes) {
   constexpr double kHour = 3600;
   place.only({"kind", "nodes", "from", "wait", "seconds", "amount", "after", "count", "at_boot", "file", "direction"});
   Fault fault{place.require("kind").text(), read_targets(place.require("nodes"), nodes)};
@@ -323,14 +323,14 @@ nlohmann::json plan_to_json(const Plan& plan) {
   return all;
 }
 
-Plan read_plan(const faults::Place& place, const Description& description, bool is_virtual) {
+Plan read_plan(const support::Place& place, const Description& description, bool is_virtual) {
   place.only({"seed", "latency", "sync_time", "extra_reads", "burst", "preload", "date", "faults"});
   Plan plan{place.require("seed").whole(0), place.require("latency").number(0, 1000),
             place.require("sync_time").number(0, 10'000), place.require("extra_reads").probability()};
   if (const auto given = place.find("burst")) plan.burst = given->number(0, 10);
   if (const auto given = place.find("preload")) plan.preload = given->whole(0, 1'000'000);
   if (const auto given = place.find("date")) plan.date = read_date(*given);
-  for (const faults::Place& element : place.require("faults").elements()) {
+  for (const support::Place& element : place.require("faults").elements()) {
     Fault& fault = plan.faults.emplace_back(read_fault(element, description.settings.nodes));
     fault.task = task_of(fault.kind, description);
     fault.link = link_fault_of(fault.kind, description);

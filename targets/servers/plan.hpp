@@ -80,6 +80,6 @@ Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t se
 
 nlohmann::json plan_to_json(const Plan& plan);
 // Throws InputError.
-Plan read_plan(const faults::Place& place, const Description& description, bool is_virtual);
+Plan read_plan(const support::Place& place, const Description& description, bool is_virtual);
 
 }  // namespace parley::servers

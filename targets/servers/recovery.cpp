@@ -38,7 +38,7 @@ std::optional<std::uint32_t> Recovery::failing_node(Time healed) const {
   return std::nullopt;
 }
 
-cli::PropertyVerdict Recovery::verdict(Time healed, bool all_served) const {
+PropertyVerdict Recovery::verdict(Time healed, bool all_served) const {
   const std::optional<std::uint32_t> node = failing_node(healed);
   const bool has_updated = workload_.has_updated_after_faults();
   if (all_served && has_updated) return {"recovery", Verdict::kHolds};

@@ -19,7 +19,7 @@ class Recovery {
   std::vector<std::uint32_t> idle_since(Time time) const;
   // One of them that was still asked in the second half of the wait.
   std::optional<std::uint32_t> failing_node(Time healed) const;
-  cli::PropertyVerdict verdict(Time healed, bool all_served) const;
+  PropertyVerdict verdict(Time healed, bool all_served) const;
   // The first request since then that was not served, at the failing node if there is one.
   std::set<CallId> evidence(const std::vector<Event>& events, Time since) const;
 

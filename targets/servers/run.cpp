@@ -175,8 +175,8 @@ class Runner {
     for (const Time end = now_ + limit; goes_on() && now_ < end && all_serve() && workload_->awaits_last_round();)
       run_for(time_of(1));
     if (!goes_on()) return;
-    std::vector<cli::PropertyVerdict> verdicts = workload_->verdicts(true);
-    const bool is_violated = std::ranges::count(verdicts, Verdict::kViolated, &cli::PropertyVerdict::verdict) > 0;
+    std::vector<PropertyVerdict> verdicts = workload_->verdicts(true);
+    const bool is_violated = std::ranges::count(verdicts, Verdict::kViolated, &PropertyVerdict::verdict) > 0;
     // A cluster that only reads has not recovered. Updates come last, since they could cover up a loss.
     const bool all_served = all_serve();
     const bool awaits_update = all_served ? !workload_->has_updated_after_faults() : !recovery_.failing_node(healed);
@@ -204,8 +204,8 @@ class Runner {
   // A run without any verdict was stopped, or has met a gap.
   void add_assertions() {
     if (run_.verdicts.empty() && !assertions_.is_violated()) return;
-    for (const cli::PropertyVerdict& found : assertions_.verdicts())
-      if (testbed_.demands_witnesses || found.reason != cli::VerdictReason::kNotWitnessed)
+    for (const PropertyVerdict& found : assertions_.verdicts())
+      if (testbed_.demands_witnesses || found.reason != experiment::VerdictReason::kNotWitnessed)
         run_.verdicts.push_back(found);
   }
 
@@ -354,8 +354,8 @@ class Runner {
 
 }  // namespace
 
-const cli::PropertyVerdict* Run::violation(std::string_view property) const {
-  for (const cli::PropertyVerdict& found : verdicts)
+const PropertyVerdict* Run::violation(std::string_view property) const {
+  for (const PropertyVerdict& found : verdicts)
     if (found.verdict == Verdict::kViolated && (property.empty() || property == found.property)) return &found;
   return nullptr;
 }

@@ -40,9 +40,9 @@ struct Outage {
 
 struct Run {
   Plan plan;
-  std::vector<cli::PropertyVerdict> verdicts = {};  // none after a gap
-  std::string gap = {};                             // why the run shows nothing about the servers
-  bool has_failed_to_start = false;                 // though no fault had struck
+  std::vector<PropertyVerdict> verdicts = {};  // none after a gap
+  std::string gap = {};                        // why the run shows nothing about the servers
+  bool has_failed_to_start = false;            // though no fault had struck
   bool was_stopped = false;
   std::size_t nodes_served = 0;  // at any time
   std::vector<StruckFault> faults = {};
@@ -62,7 +62,7 @@ struct Run {
   std::map<std::string, std::int64_t> files = {};  // digests at the end
 
   // Null if there is none; with a name, none of that property.
-  const cli::PropertyVerdict* violation(std::string_view property = {}) const;
+  const PropertyVerdict* violation(std::string_view property = {}) const;
 };
 
 struct Testbed {

@@ -7,7 +7,7 @@
 #include "explain/views/page_frame.hpp"
 #include "net/foreign/json_scan.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 using servers::seconds_of;
@@ -99,8 +99,8 @@ std::string lanes_of(const servers::Run& run, std::uint32_t nodes) {
       svg += fmt::format(
           "<rect x={0:.1f} y={1} width={2:.1f} height=36 fill=var(--open) opacity=.25><title>{3}</title></rect>"
           "<text x={0:.1f} y={1} dx=3 dy=12>{4}</text>",
-          x_of(fault.from), node * kLane, 2 + x_of(fault.until) - x_of(fault.from), escape_html(fault.text),
-          escape_html(fault.text.substr(0, fault.text.find(' '))));
+          x_of(fault.from), node * kLane, 2 + x_of(fault.until) - x_of(fault.from), explain::escape_html(fault.text),
+          explain::escape_html(fault.text.substr(0, fault.text.find(' '))));
   for (const auto kind : {servers::Event::Kind::kServed, servers::Event::Kind::kError}) {
     svg += fmt::format("<path stroke=var(--{}) d=\"", kind == servers::Event::Kind::kError ? "bad" : "wave");
     for (const servers::Event& event : run.events)
@@ -117,7 +117,7 @@ std::string lanes_of(const servers::Run& run, std::uint32_t nodes) {
         "<rect class=mark x={:.1f} y={} width={:.1f} height=24 rx=4 fill=var(--bad) fill-opacity=.3 "
         "stroke=var(--bad) stroke-width=2><title>{}</title></rect>",
         x_of(event.time) - 4, event.node * kLane + 12, 8 + x_of(end) - x_of(event.time),
-        escape_html(foreign::excerpt(event.text)));
+        explain::escape_html(foreign::excerpt(event.text)));
   }
   return svg +
          "</svg><p class=dim>Each stroke is a reply; errors are red, and boxes mark the evidence. "
@@ -126,7 +126,7 @@ std::string lanes_of(const servers::Run& run, std::uint32_t nodes) {
 
 std::string row_html(const RunRow& row, const std::string& attributes, const std::string& time) {
   return fmt::format("<tr class={0}{1}><td>{2}<td>{3}<td>{0}<td>{4}</tr>\n", row.kind, attributes, time, row.node,
-                     escape_html(row.text));
+                     explain::escape_html(row.text));
 }
 
 // The rows that show the violation, among the faults. Each links to its place in the whole log.
@@ -146,8 +146,9 @@ std::string evidence_of(const std::vector<RunRow>& rows) {
 std::string servers_page(const servers::Run& run, std::uint32_t nodes, const std::string& title,
                          const std::vector<std::string>& summary) {
   const std::vector<RunRow> rows = rows_of(run);
-  std::string body = "<pre style=\"white-space:pre-wrap\">" + escape_html(fmt::format("{}", fmt::join(summary, "\n"))) +
-                     "</pre>\n" + lanes_of(run, nodes) + evidence_of(rows) + "<div id=filter>";
+  std::string body = "<pre style=\"white-space:pre-wrap\">" +
+                     explain::escape_html(fmt::format("{}", fmt::join(summary, "\n"))) + "</pre>\n" +
+                     lanes_of(run, nodes) + evidence_of(rows) + "<div id=filter>";
   std::vector<std::string> boxes(kRowKinds.begin(), kRowKinds.end());
   for (std::uint32_t node = 0; node < nodes; ++node) boxes.push_back(fmt::format("n{}", node));
   for (const std::string& name : boxes)
@@ -156,7 +157,7 @@ std::string servers_page(const servers::Run& run, std::uint32_t nodes, const std
   for (std::size_t index = 0; index < rows.size(); ++index)
     body += row_html(rows[index], rows[index].is_evidence ? fmt::format(" id=at{}", index) : "",
                      fmt::format("{:.6f}", seconds_of(rows[index].time)));
-  return page_html(title, body + "</table></div>\n" + kRunPageScript);
+  return explain::page_html(title, body + "</table></div>\n" + kRunPageScript);
 }
 
 std::string servers_log(const servers::Run& run) {
@@ -166,4 +167,4 @@ std::string servers_log(const servers::Run& run) {
   return text;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

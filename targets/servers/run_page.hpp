@@ -3,11 +3,11 @@
 
 #include "targets/servers/run.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 std::string servers_page(const servers::Run& run, std::uint32_t nodes, const std::string& title,
                          const std::vector<std::string>& summary);
 // The same rows as plain text.
 std::string servers_log(const servers::Run& run);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -20,7 +20,7 @@ constexpr const char* kUnsupported = "unsupported_";
 constexpr const char* kError = "error_of_";
 
 // An operation that has never succeeded has not been tested, unless the client says that it has none.
-void add_successes(cli::VerbResult& result, world::Scope& scope) {
+void add_successes(VerbResult& result, world::Scope& scope) {
   std::vector<std::string> counts;
   std::vector<std::string> lacking;
   for (const auto& [metric, count] : result.metrics) {
@@ -33,9 +33,9 @@ void add_successes(cli::VerbResult& result, world::Scope& scope) {
       lacking.push_back(fmt::format("no {} succeeded; {}", name, error ? error.mapped() : "none was answered"));
   }
   scope.limit("successes", !counts.empty(), fmt::format("successes: {}", fmt::join(counts, ", ")));
-  if (!lacking.empty() && exit_status(result) == cli::kExitHolds)
-    result.verdicts.push_back(
-        unknown_verdict("progress", cli::VerdictReason::kNotWitnessed, fmt::to_string(fmt::join(lacking, "; "))));
+  if (!lacking.empty() && experiment::exit_status(result) == experiment::kExitHolds)
+    result.verdicts.push_back(experiment::unknown_verdict("progress", experiment::VerdictReason::kNotWitnessed,
+                                                          fmt::to_string(fmt::join(lacking, "; "))));
 }
 
 // The rest of their names, and their values.
@@ -46,7 +46,7 @@ std::map<std::string, double> metrics_after(std::string_view prefix, const std::
   return found;
 }
 
-void add_bound(const TestSettings& settings, cli::VerbResult& result, world::Scope& scope) {
+void add_bound(const TestSettings& settings, VerbResult& result, world::Scope& scope) {
   std::ranges::move(outage_lines(result.metrics), std::back_inserter(result.lines));
   if (!settings.max_outage)
     return scope.limit("outages", result.metrics.contains(kQuorumOutage), "no bound on outages (--max-outage)");
@@ -80,7 +80,7 @@ std::string drawn_kind(const Fault& fault) {
   return fault.at_boot ? "boot" : fault.kind;
 }
 
-void count_for_scope(const Run& run, cli::VerbResult& result) {
+void count_for_scope(const Run& run, VerbResult& result) {
   for (const auto& [name, outcomes] : run.operations) {
     result.metrics[std::string(kByOperation) + name] = static_cast<double>(outcomes.served);
     if (outcomes.unsupported > 0) result.metrics[kUnsupported + name] = static_cast<double>(outcomes.unsupported);
@@ -100,13 +100,13 @@ void count_for_scope(const Run& run, cli::VerbResult& result) {
   }
 }
 
-void count_in_finding(const Run& run, cli::VerbResult& shown) {
+void count_in_finding(const Run& run, VerbResult& shown) {
   shown.metrics[kShrunk] = static_cast<double>(run.faults.size());
   for (const Fault& fault : std::span(run.plan.faults).first(run.faults.size()))
     ++shown.metrics[kShrunkByKind + drawn_kind(fault)];
 }
 
-void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
+void add_campaign_scope(const Testbed& testbed, VerbResult& result) {
   const Description& description = testbed.description;
   const auto metric = [&](const std::string& name) { return result.metrics.contains(name) ? result.metrics[name] : 0; };
   std::vector<std::string> kinds = built_in_kinds();
@@ -117,9 +117,10 @@ void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
     const double count = metric("faults_of_" + kind);
     scope.fault(kind, count > 0, struck_text(kind, count, result.metrics), kind);
     const auto& asked = description.settings.nemesis;
-    if (count > 0 || !cli::verb_row(result.verb).has(cli::VerbRow::kCampaign) || metric("findings") > 0) continue;
+    if (count > 0 || !verbs::verb_row(result.verb).has(verbs::VerbRow::kCampaign) || metric("findings") > 0) continue;
     if (!asked || std::ranges::count(*asked, kind) == 0) continue;
-    add_missed_faults({fmt::format("--nemesis {} never struck, so the verdicts do not cover it", kind)}, result);
+    experiment::add_missed_faults({fmt::format("--nemesis {} never struck, so the verdicts do not cover it", kind)},
+                                  result);
     result.details["faults_never_struck"].push_back(kind);
   }
   scope.limit(
@@ -129,7 +130,7 @@ void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
   scope.limit("date", testbed.is_virtual, "new runs began on PARLEY_DATE=" + date_text(testbed.date));
   add_successes(result, scope);
   add_bound(description.settings, result, scope);
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   if (metric("actions_failed") > 0 && metric("actions") == 0)
     result.lines.emplace_back("every action failed; try one alone with --nemesis NAME, and read the page");
 }

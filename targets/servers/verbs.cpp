@@ -21,7 +21,7 @@
 #include "verbs/attack/attack_command.hpp"
 #include "verbs/command/same_job.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr double kCampaignSeconds = 60;
@@ -29,7 +29,7 @@ constexpr double kCampaignSeconds = 60;
 std::vector<std::filesystem::path> fault_files(const std::vector<std::filesystem::path>& paths) {
   std::vector<std::filesystem::path> files;
   for (const std::filesystem::path& path : paths) {
-    const auto found = is_directory(path) ? findings_below(path, ".faults.json") : std::vector{path};
+    const auto found = is_directory(path) ? experiment::findings_below(path, ".faults.json") : std::vector{path};
     if (found.empty()) throw InputError(path.string(), "", "expected .faults.json files in this folder, found none");
     files.insert(files.end(), found.begin(), found.end());
   }
@@ -42,7 +42,7 @@ class ServersVerb {
       : command_(call.command),
         listener_(call.listener),
         given_(call.command.own<ServersCommand>()),
-        document_(on_all_ranks([&] { return faults::read_json_file(given_.description); })),
+        document_(experiment::on_all_ranks([&] { return support::read_json_file(given_.description); })),
         testbed_{{}, false, 1, &call.stop} {}
 
   VerbResult attack() {
@@ -51,24 +51,24 @@ class ServersVerb {
       throw InputError("command line", "--servers",
                        "expected no EXPERIMENT, found " + command_.files[0].string() +
                            (shared.nemesis.empty() ? "" : "; separate the faults of --nemesis with commas"));
-    on_all_ranks([&] { return use(overridden_by(shared), shared.virtual_time), true; });
+    experiment::on_all_ranks([&] { return use(overridden_by(shared), shared.virtual_time), true; });
     std::map<std::string, std::string> programs = fingerprints_;
     programs.erase(servers::kEnvironmentFingerprint);
-    require_same_text("the description and its programs", fmt::format("{} {}", document_.dump(), programs));
+    verbs::require_same_text("the description and its programs", fmt::format("{} {}", document_.dump(), programs));
     const std::vector<std::string> kinds = servers::fault_kinds_of(testbed_.description, testbed_.is_virtual);
-    Campaigns& campaigns = listener_.open_campaigns(command_, *testbed_.stop);
+    verbs::Campaigns& campaigns = listener_.open_campaigns(command_, *testbed_.stop);
     command_.out = campaigns.command().out;
     servers::CampaignOptions options;
     options.plan_of = [this](std::uint64_t run) {
       return draw_plan(testbed_.description, testbed_.is_virtual, seed(), run);
     };
     options.shrinks = true;
-    driver::Budget budget{command_.runs, command_.effort, command_.own<AttackCommand>().time_limit};
+    driver::Budget budget{command_.runs, command_.effort, command_.own<verbs::AttackCommand>().time_limit};
     if (!budget.runs && !budget.effort && !budget.seconds) budget.seconds = kCampaignSeconds;
     const servers::TestSettings& settings = testbed_.description.settings;
     programs["the choice of nodes, workload and faults"] = fmt::format(
         "{} {} {} {}", settings.to_json().dump(), testbed_.is_virtual, settings.latency.value_or(-1), kinds);
-    const Campaigns::Subject subject{given_.description.filename(), programs, "campaign", surroundings()};
+    const verbs::Campaigns::Subject subject{given_.description.filename(), programs, "campaign", surroundings()};
     return labelled(campaign(campaigns, options, "servers", budget, subject));
   }
 
@@ -79,19 +79,20 @@ class ServersVerb {
     for (const auto& words : description.commands())
       if (!words.empty()) programs.insert(servers::find_program(description, words.front()));
     std::vector<std::string> libraries;
-    std::ranges::transform(programs, std::back_inserter(libraries), digest_of_libraries);
+    std::ranges::transform(programs, std::back_inserter(libraries), modules::digest_of_libraries);
     std::map<std::string, std::string> environment = description.environment;
     environment.erase("PATH");
     std::string settings = fmt::format("{}", environment);
     for (const char* key : {"supervised", "max_faults", "max_fault_seconds"})
       settings += document_.value(key, nlohmann::json()).dump();
-    return {{kLibrariesDigest, digest_of(libraries)}, {"the environment or a limit on faults", digest_of({settings})}};
+    return {{modules::kLibrariesDigest, modules::digest_of(libraries)},
+            {"the environment or a limit on faults", modules::digest_of({settings})}};
   }
 
   VerbResult test() {
     const std::vector<std::filesystem::path> files = fault_files(command_.files);
     for (const std::filesystem::path& file : files) load(file);  // so that a bad one costs no time
-    Campaigns& campaigns = listener_.open_campaigns(command_, *testbed_.stop);
+    verbs::Campaigns& campaigns = listener_.open_campaigns(command_, *testbed_.stop);
     VerbResult all;
     for (std::size_t index = 0; index < files.size(); ++index) {
       const servers::Finding finding = load(files[index]);
@@ -112,10 +113,10 @@ class ServersVerb {
       all.lines.insert(all.lines.end(), one.lines.begin(), one.lines.end());
       all.files.insert(all.files.end(), one.files.begin(), one.files.end());
     }
-    add_scope({{{"plan", "those of each file"}},
-               {{"others", "all others"}},
-               {{"reruns", "other seeds give other runs, so a rare bug needs a larger --budget"}}},
-              all);
+    experiment::add_scope({{{"plan", "those of each file"}},
+                           {{"others", "all others"}},
+                           {{"reruns", "other seeds give other runs, so a rare bug needs a larger --budget"}}},
+                          all);
     return labelled(std::move(all));
   }
 
@@ -150,7 +151,7 @@ class ServersVerb {
 
  private:
   std::uint64_t seed() const { return command_.seed.value_or(1); }
-  faults::Place place() const { return {document_, given_.description}; }
+  support::Place place() const { return {document_, given_.description}; }
 
   servers::Description overridden_by(const ForeignCommand& shared) const {
     const nlohmann::json values{{"workload", shared.workload},
@@ -180,13 +181,16 @@ class ServersVerb {
 
   void use(servers::Description description, bool is_virtual) {
     fingerprints_ = fingerprints_of(description);
-    testbed_ = {
-        std::move(description),     is_virtual, command_.threads, testbed_.stop, command_.verb_has(VerbRow::kCampaign),
-        servers::date_of_new_runs()};
+    testbed_ = {std::move(description),
+                is_virtual,
+                command_.threads,
+                testbed_.stop,
+                command_.verb_has(verbs::VerbRow::kCampaign),
+                servers::date_of_new_runs()};
   }
 
   servers::Finding load(const std::filesystem::path& file) {
-    const nlohmann::json content = faults::read_json_file(file);
+    const nlohmann::json content = support::read_json_file(file);
     servers::Finding finding = servers::read_finding({content, file}, place(), command_.settings);
     use(finding.description, finding.is_virtual);
     return finding;
@@ -194,7 +198,7 @@ class ServersVerb {
 
   [[noreturn]] void refuse_cluster(const servers::Run& run, const std::string& name) const {
     const VerbResult shown = present(run, name);
-    const std::vector<std::filesystem::path> stored = store(shown, command_.out, std::nullopt);
+    const std::vector<std::filesystem::path> stored = experiment::store(shown, command_.out, std::nullopt);
     const std::size_t end = run.gap.find('\n');
     if (end != std::string::npos) fmt::print(stderr, "{}\n", run.gap.substr(end + 1));
     throw InputError(
@@ -203,9 +207,9 @@ class ServersVerb {
   }
 
   // A campaign that holds leaves its first run to look at, and so does one that is interrupted in it.
-  VerbResult campaign(Campaigns& campaigns, servers::CampaignOptions options, const std::string& prefix,
-                      const driver::Budget& budget, const Campaigns::Subject& subject) const {
-    std::vector<KeptFile> sample;
+  VerbResult campaign(verbs::Campaigns& campaigns, servers::CampaignOptions options, const std::string& prefix,
+                      const driver::Budget& budget, const verbs::Campaigns::Subject& subject) const {
+    std::vector<experiment::KeptFile> sample;
     bool is_sample_cut_short = false;
     options.present = [this](const servers::Run& run, const std::string& name) { return present(run, name); };
     options.inspect_first = [&](const servers::Run& run) {
@@ -221,7 +225,8 @@ class ServersVerb {
     };
     VerbResult result = campaigns.run(route, budget, subject);
     if (testbed_.is_virtual) result.facts["digest"] = fmt::format("{:016x}", digest.value);
-    if (exit_status(result) == kExitHolds || is_sample_cut_short) result.files = std::move(sample);
+    if (experiment::exit_status(result) == experiment::kExitHolds || is_sample_cut_short)
+      result.files = std::move(sample);
     if (testbed_.is_virtual) result.facts["date"] = servers::date_text(testbed_.date);
     add_campaign_scope(testbed_, result);
     return result;
@@ -230,7 +235,7 @@ class ServersVerb {
   std::string command_to_replay(const std::string& file) const {
     std::vector<std::string> words{"parley", "replay", command_.out / file, "--servers", given_.description};
     for (const std::string& assignment : command_.settings) words.insert(words.end(), {"--set", assignment});
-    return shell_line(words);
+    return cluster::shell_line(words);
   }
 
   std::vector<std::string> summary_of(const servers::Run& run, const std::string& file) const {
@@ -239,7 +244,7 @@ class ServersVerb {
     for (const servers::StruckFault& fault : run.faults)
       lines.push_back(fmt::format("  at {:.3f} s: {}", servers::seconds_of(fault.from), fault.text));
     for (const PropertyVerdict& found : run.verdicts) {
-      if (found.verdict == Verdict::kHolds || found.reason == VerdictReason::kNotWitnessed) continue;
+      if (found.verdict == Verdict::kHolds || found.reason == experiment::VerdictReason::kNotWitnessed) continue;
       const std::string text = found.property + ": " + found.note;
       for (std::string_view rest = text; !rest.empty();) lines.emplace_back(support::take_line(rest));
     }
@@ -281,7 +286,7 @@ class ServersVerb {
   }
 
   Command command_;
-  Listener& listener_;
+  verbs::Listener& listener_;
   const ServersCommand& given_;
   nlohmann::json document_;
   servers::Testbed testbed_;
@@ -304,4 +309,4 @@ Target open_servers(Command command) {
   return {std::move(command), kVerbs};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -44,7 +44,7 @@ class Workload {
   virtual bool has_kept_asking(std::optional<std::uint32_t> /*node*/, Time /*time*/) const { return true; }
 
   // Before the end, only violations mean anything. A note may have several lines.
-  virtual std::vector<cli::PropertyVerdict> verdicts(bool has_ended) = 0;
+  virtual std::vector<PropertyVerdict> verdicts(bool has_ended) = 0;
   // In Jepsen's EDN.
   virtual std::string history() const = 0;
   // The operations that show the violations among the last verdicts.

@@ -18,7 +18,7 @@ WorkloadProcess::WorkloadProcess(std::filesystem::path file, const std::atomic<b
   constexpr const char* kStart = "import sys; sys.path.insert(0, sys.argv[1]); import parley_workload as w; w.serve()";
   socket_ = spawn_with_socket(
       {"env", "PYTHONHASHSEED=0", "PYTHONOPTIMIZE=", "PYTHONSAFEPATH=1", variable_or("PARLEY_PYTHON", "python3"), "-B",
-       "-c", kStart, cli::installation().data / "python", file_},
+       "-c", kStart, modules::installation().data / "python", file_},
       pid_);
 }
 
@@ -45,8 +45,8 @@ std::string WorkloadProcess::read_line() {
 }
 
 nlohmann::json WorkloadProcess::call(const nlohmann::json& request) {
-  send_to_child(socket_, faults::write_json(request) + '\n');
-  nlohmann::json answer = faults::parse_json(read_line(), file_.string());
+  send_to_child(socket_, support::write_json(request) + '\n');
+  nlohmann::json answer = support::parse_json(read_line(), file_.string());
   if (answer.contains("error")) throw EnvironmentError(answer["error"].get<std::string>());
   return std::move(answer["result"]);
 }

@@ -10,14 +10,14 @@
 #include "support/text_file.hpp"
 #include "targets/specs/front_ends.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::size_t kMostModuleMib = 64;
 
 // The file keeps its links, its permissions and its kind of line ends.
 void write_translation(const std::string& file, const std::string& text) {
-  if (!is_first_rank()) return;
+  if (!experiment::is_first_rank()) return;
   const std::filesystem::path target = std::filesystem::canonical(file);
   const std::filesystem::perms permissions = status(target).permissions();
   if ((permissions & std::filesystem::perms::owner_write) == std::filesystem::perms::none)
@@ -27,9 +27,9 @@ void write_translation(const std::string& file, const std::string& text) {
   std::getline(former, first_line);
   std::string bytes = text;
   if (first_line.ends_with('\r')) replace_all(bytes, "\n", "\r\n");
-  write_atomically(target, bytes, true);
+  experiment::write_atomically(target, bytes, true);
   std::filesystem::permissions(target, permissions);
-  complain("wrote the translation to " + file);
+  support::complain("wrote the translation to " + file);
 }
 
 }  // namespace
@@ -90,4 +90,4 @@ void read_algorithms_in(const std::filesystem::path& folder, std::string_view tr
       algorithms.read(support::read_text_file(file, kMostModuleMib), file);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

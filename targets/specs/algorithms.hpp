@@ -5,7 +5,7 @@
 #include "models/finite/tlc_config.hpp"
 #include "targets/specs/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 finite::pluscal::Modules algorithms_for(const FiniteCommand& given);
 
@@ -21,4 +21,4 @@ std::string tree_with_algorithms(const Command& command, finite::pluscal::Module
 void read_algorithms_in(const std::filesystem::path& folder, std::string_view tree,
                         finite::pluscal::Modules& algorithms);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -14,7 +14,7 @@
 #include "verbs/attack/attack_command.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 class SpecAttack {
@@ -28,7 +28,7 @@ class SpecAttack {
       if (auto& known = runs.properties.emplace_back(); task.unchecked.contains(property.name))
         known.violation.emplace();
     finite::RandomRuns random(workshop_, job_.command.seed.value_or(1) + (task.number << 32),
-                              job_.command.own<VerifyCommand>().depth);
+                              job_.command.own<verbs::VerifyCommand>().depth);
     driver::Batch batch;
     const finite::Turn turn(workshop_);
     std::map<std::string, double> metrics;
@@ -57,11 +57,11 @@ class SpecAttack {
                                              driver::Batch& batch) const {
     constexpr double kSecondsPerRound = 0.05;
     for (std::uint64_t count = 1; task.budget.share_of(batch.spent) < 1 && !workshop_.stop;) {
-      const driver::Spent before{random.runs, finite::process_cpu_seconds(), driver::steady_seconds()};
+      const driver::Spent before{random.runs, finite::process_cpu_seconds(), support::steady_seconds()};
       std::optional<finite::RandomRun> found =
           random.make(std::min(count, task.budget.runs.value_or(UINT64_MAX) - random.runs));
       const driver::Spent more{random.runs - before.runs, finite::process_cpu_seconds() - before.effort,
-                               driver::steady_seconds() - before.seconds};
+                               support::steady_seconds() - before.seconds};
       batch.spent = batch.spent + more;
       if (found) return found;
       if (job_.spec.surroundings.wants_exit) throw finite::Exhausted("the specification has ended the search");
@@ -82,7 +82,7 @@ class SpecAttack {
     auto shown = std::ranges::find(findings, Verdict::kViolated, &finite::Finding::verdict);
     const bool is_violation = shown != findings.end();
     for (PropertyVerdict& verdict : batch.result.verdicts)
-      if (verdict.verdict == Verdict::kHolds) verdict.reason = VerdictReason::kSampled;
+      if (verdict.verdict == Verdict::kHolds) verdict.reason = experiment::VerdictReason::kSampled;
     for (const std::string& warning : job_.report.warnings) batch.result.lines.push_back("warning: " + warning);
     if (!is_violation && !batch.ending)
       batch.ending = workshop_.stop ? driver::Ending::kInterrupt : driver::Ending::kUndecided;
@@ -115,22 +115,22 @@ class SpecAttack {
 VerbOutcome attack_spec(const VerbCall& call) {
   SpecJob job(call, true);
   const Command& command = job.command;
-  if (ranks() != nullptr)
+  if (experiment::ranks() != nullptr)
     throw InputError("command line", "attack", "expected one process; on a specification, only explore uses MPI ranks");
-  Campaigns& campaigns = call.listener.open_campaigns(command, call.stop);
+  verbs::Campaigns& campaigns = call.listener.open_campaigns(command, call.stop);
   SpecAttack attack(job, campaigns.command().out);
   driver::Route route{[&](const driver::Job& task) { return attack.search(task); }, true, command.threads};
   for (const finite::Property& property : job.problem.properties) route.separable.insert(property.name);
   route.shrinking_effort = 0.01;
   const Experiment none;
-  const driver::Budget budget = driver::search_budget(none, verb_options(command, none, job.workshop.stop),
-                                                      command.own<AttackCommand>().time_limit);
-  Campaigns::Subject subject{command.files[0].filename(), {{"the specification", job.digest}}};
-  subject.surroundings["a file or variable that it reads"] = digest_of({job.inputs_text()});
+  const driver::Budget budget = search_budget(none, verbs::verb_options(command, none, job.workshop.stop),
+                                              command.own<verbs::AttackCommand>().time_limit);
+  verbs::Campaigns::Subject subject{command.files[0].filename(), {{"the specification", job.digest}}};
+  subject.surroundings["a file or variable that it reads"] = modules::digest_of({job.inputs_text()});
   VerbResult result = campaigns.run(route, budget, subject);
   result.file = command.files[0];
   result.seed = command.seed.value_or(1);
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -23,7 +23,7 @@
 #include "verbs/explore/explore_summary.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 class SpecCheck {
@@ -47,15 +47,15 @@ class SpecCheck {
     result.metrics = report.metrics;
     result.metrics.insert(
         {{"specifications", report.findings.size()}, {"depth", report.steps}, {"gates", report.gates}});
-    if (runs_.sampled > 0) add_scope({{}, {}, {{"runs", counted(runs_.sampled, "random run")}}}, result);
+    if (runs_.sampled > 0) experiment::add_scope({{}, {}, {{"runs", counted(runs_.sampled, "random run")}}}, result);
     end_progress();
     for (const std::string& warning : report.warnings)
-      if (is_first_rank()) complain("warning: " + warning);
+      if (experiment::is_first_rank()) support::complain("warning: " + warning);
     tell_remaining();
     if (search_ == Search::kStates && result.metrics.contains("states"))
       call_.tell("{:.0f} states and {:.0f} transitions\n", result.metrics["states"], result.metrics["transitions"]);
     VerbOutcome outcome = told(std::move(result));
-    if (is_first_rank()) outcome.attempt([&] { save(outcome.result); });
+    if (experiment::is_first_rank()) outcome.attempt([&] { save(outcome.result); });
     return outcome;
   }
 
@@ -90,16 +90,16 @@ class SpecCheck {
     experiment.is_plain = true;
     experiment.document = {{"specification", job_.digest}};
     if (const std::string inputs = job_.inputs_text(); !inputs.empty())
-      experiment.document["inputs"] = digest_of({inputs});
-    VerbOptions options = verb_options(command_, experiment, workshop_.stop);
+      experiment.document["inputs"] = modules::digest_of({inputs});
+    VerbOptions options = verbs::verb_options(command_, experiment, workshop_.stop);
     options.engine = "bfs";
     if (search_ != Search::kStates) options.ranks = nullptr;
-    explore::Limits made = explore_options(experiment, options, {}).limits;
-    made.max_states = command_.own<ExploreCommand>().max_states.value_or(0);
-    made.max_depth =
-        command_.own<VerifyCommand>().depth
-            ? static_cast<std::uint32_t>(std::clamp<std::size_t>(*command_.own<VerifyCommand>().depth, 1, UINT32_MAX))
-            : 0;
+    explore::Limits made = verbs::explore_options(experiment, options, {}).limits;
+    made.max_states = command_.own<verbs::ExploreCommand>().max_states.value_or(0);
+    made.max_depth = command_.own<verbs::VerifyCommand>().depth
+                         ? static_cast<std::uint32_t>(
+                               std::clamp<std::size_t>(*command_.own<verbs::VerifyCommand>().depth, 1, UINT32_MAX))
+                         : 0;
     made.max_bytes = workshop_.max_bytes - workshop_.max_bytes / 8;  // the rest is for memos
     if (made.progress)
       made.progress = [this, print = made.progress](const explore::Progress& so_far) {
@@ -118,14 +118,14 @@ class SpecCheck {
       tell(finding);
     };
     if (job_.problem.inductive != nullptr) {
-      runs_ = search_runs(job_.spec, job_.problem, {command_.own<VerifyCommand>().depth.value_or(0), command_.threads},
-                          job_.budget);
-    } else if (command_.own<VerifyCommand>().depth) {
-      search_to_length(workshop_, *command_.own<VerifyCommand>().depth, seed, on_decided);
+      runs_ = search_runs(job_.spec, job_.problem,
+                          {command_.own<verbs::VerifyCommand>().depth.value_or(0), command_.threads}, job_.budget);
+    } else if (command_.own<verbs::VerifyCommand>().depth) {
+      search_to_length(workshop_, *command_.own<verbs::VerifyCommand>().depth, seed, on_decided);
     } else if (job_.problem.is_stateful || !job_.problem.postconditions.empty()) {
       visit_states();  // each turn would begin anew, repeat the effects, and leave no statistics of a whole search
     } else {
-      search_in_turns(workshop_, limits(), kUsualSeconds, seconds_left(), seed, on_decided);
+      search_in_turns(workshop_, limits(), kUsualSeconds, experiment::seconds_left(), seed, on_decided);
     }
   }
 
@@ -133,7 +133,7 @@ class SpecCheck {
     const explore::Limits allowed = limits();
     const finite::Turn turn(workshop_);
     const bool checks_liveness =
-        !command_.own<VerifyCommand>().depth && command_.own<ExploreCommand>().liveness != "off";
+        !command_.own<verbs::VerifyCommand>().depth && command_.own<verbs::ExploreCommand>().liveness != "off";
     const bool is_flawed = search_states(workshop_, checks_liveness ? with_early_lassos(workshop_, allowed) : allowed);
     if (checks_liveness && !is_flawed && !workshop_.halt && !workshop_.stop) search_lassos(workshop_, allowed);
     conclude(workshop_);
@@ -142,8 +142,9 @@ class SpecCheck {
   void sample() {
     constexpr std::uint64_t kUsualRuns = 10'000;  // as in Quint
     const finite::Turn turn(workshop_);
-    const finite::Sampling wanted{command_.seed.value_or(1), command_.own<VerifyCommand>().depth,
-                                  command_.runs.value_or(kUsualRuns), command_.own<ExploreCommand>().liveness != "off"};
+    const finite::Sampling wanted{command_.seed.value_or(1), command_.own<verbs::VerifyCommand>().depth,
+                                  command_.runs.value_or(kUsualRuns),
+                                  command_.own<verbs::ExploreCommand>().liveness != "off"};
     sample_runs(workshop_, wanted, [](const finite::RandomRuns&) {});
     if (runs_.cut_short.empty())
       runs_.cut_short = finite::obstacle_of([&] {
@@ -159,10 +160,10 @@ class SpecCheck {
     std::ranges::replace_if(
         name, [](char c) { return c == ':' || c == '!'; }, '_');
     std::vector paths{command_.out / (name + ".itf.json"), command_.out / (name + ".html")};
-    move_aside(paths);
+    experiment::move_aside(paths);
     if (finding.run.empty()) return {};
-    for (const KeptFile& file : job_.files_of(finding, name, result))
-      write_atomically(command_.out / file.name, file.text, false);
+    for (const experiment::KeptFile& file : job_.files_of(finding, name, result))
+      experiment::write_atomically(command_.out / file.name, file.text, false);
     call_.tell("run: {} and {}\n", paths[1].string(), paths[0].string());
     return paths;
   }
@@ -175,23 +176,24 @@ class SpecCheck {
       const std::vector<std::filesystem::path> paths = store_run(finding, result);
       if (paths.empty()) continue;
       if (finding.verdict == Verdict::kViolated) result.verdicts[at].evidence = paths[0];
-      links += fmt::format("<p><a href=\"{}\">The run for {}</a></p>\n", page_url(paths[1].filename()),
-                           escape_html(finding.property));
+      links += fmt::format("<p><a href=\"{}\">The run for {}</a></p>\n", explain::page_url(paths[1].filename()),
+                           explain::escape_html(finding.property));
     }
     if (!sample_.empty()) {
-      const KeptFile page =
+      const experiment::KeptFile page =
           job_.files_of({"A sample run", Verdict::kHolds, "in this run", "random", sample_}, "simulate", result).back();
-      write_atomically(command_.out / page.name, page.text, false);
+      experiment::write_atomically(command_.out / page.name, page.text, false);
       call_.tell("page: {}\n", (command_.out / page.name).string());
     }
     if (search_ != Search::kTour) return;
     VerbResult settled = result;
-    settle_result(command_, settled);
-    const nlohmann::json object = to_json(settled);
+    verbs::settle_result(command_, settled);
+    const nlohmann::json object = experiment::to_json(settled);
     const std::filesystem::path page = command_.out / "index.html";
-    write_atomically(
+    experiment::write_atomically(
         page,
-        page_html(command_.files[0].filename(), frame_html(object) + verdict_table(std::vector(1, object)) + links),
+        explain::page_html(command_.files[0].filename(),
+                           explain::frame_html(object) + explain::verdict_table(std::vector(1, object)) + links),
         false);
     call_.tell("page: {}\n", page.string());
   }
@@ -219,12 +221,12 @@ VerbOutcome tour_spec(const VerbCall& call) {
 }
 
 VerbOutcome explore_spec(const VerbCall& call) {
-  return call.command.own<ExploreCommand>().serve ? serve_spec(call)
-                                                  : SpecCheck(call, SpecCheck::Search::kStates).run();
+  return call.command.own<verbs::ExploreCommand>().serve ? serve_spec(call)
+                                                         : SpecCheck(call, SpecCheck::Search::kStates).run();
 }
 
 VerbOutcome simulate_spec(const VerbCall& call) {
   return SpecCheck(call, SpecCheck::Search::kRandomRuns).run();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

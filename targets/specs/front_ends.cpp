@@ -19,16 +19,17 @@
 #include "targets/specs/algorithms.hpp"
 #include "targets/specs/class_path.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::size_t kMostTreeMib = 2048;
 
-ToolRun run_parser(std::vector<std::string> command, const std::atomic<bool>& stop, const std::string& if_missing) {
+modules::ToolRun run_parser(std::vector<std::string> command, const std::atomic<bool>& stop,
+                            const std::string& if_missing) {
   constexpr int kCannotRun = 126;
   command.insert(command.begin(), {"env", "NO_COLOR=1"});
-  ToolRun run = run_until_stopped(command, &stop);
-  if (stop.load()) throw BuildInterrupted();
+  modules::ToolRun run = modules::run_until_stopped(command, &stop);
+  if (stop.load()) throw modules::BuildInterrupted();
   if (WIFEXITED(run.status) && WEXITSTATUS(run.status) >= kCannotRun) throw EnvironmentError(if_missing);
   return run;
 }
@@ -53,7 +54,7 @@ std::string parse_with_sany(const std::filesystem::path& file, const std::string
   const foreign::ScratchFolder scratch;
   const std::filesystem::path modules = scratch.path() + "/modules";
   for (const std::string name : {"Apalache", "Variants"})
-    write_text(modules / (name + ".tla"), finite::built_in_module(name));
+    experiment::write_text(modules / (name + ".tla"), finite::built_in_module(name));
   std::vector<std::string> command{"java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xss64m",
                                    "-Dfile.encoding=UTF-8"};
   command.insert(command.end(),
@@ -67,7 +68,7 @@ std::string parse_with_sany(const std::filesystem::path& file, const std::string
   const std::string tree = scratch.path() + "/tree.xml";
   const std::string folder = std::filesystem::absolute(file).parent_path();
   command.insert(command.begin(), {"env", "-C", folder, "sh", "-c", R"(exec "$@" >"$0")", tree});
-  const ToolRun run =
+  const modules::ToolRun run =
       run_parser(command, stop, "cannot run java, which the TLA+ tools need; install it, or add it to the PATH");
   const std::string xml = support::read_text_file(tree, kMostTreeMib);
   const std::size_t start = xml.find("<?xml");
@@ -106,7 +107,7 @@ void add_quint_sources(const std::filesystem::path& file, const std::string& fol
 // In a source map, for the paths that begin with `from`.
 std::string with_other_folder(std::string source_map, const std::string& from, const std::string& to) {
   const auto opened = [](const std::string& folder) {
-    std::string quoted = faults::write_json(folder);
+    std::string quoted = support::write_json(folder);
     quoted.pop_back();
     return quoted;
   };
@@ -117,7 +118,7 @@ std::string with_other_folder(std::string source_map, const std::string& from, c
 // It changes when the program is installed anew.
 std::string identity_of_program(const std::string& program) {
   struct stat status {};
-  stat(program_on_path(program).c_str(), &status);
+  stat(modules::program_on_path(program).c_str(), &status);
   return fmt::format("{} {} {}.{}", program, status.st_ino, status.st_ctim.tv_sec, status.st_ctim.tv_nsec);
 }
 
@@ -150,17 +151,18 @@ QuintOutput run_quint(const std::filesystem::path& file, const FiniteCommand& gi
   const std::string places = scratch.path() + "/places.json";
   const std::filesystem::path original = absolute(file).lexically_normal();
   const std::string whole = added.empty() ? original : scratch.path() / file.filename();
-  if (!added.empty()) write_text(whole, with_definitions(original, given.main, added, scratch.path()));
+  if (!added.empty()) experiment::write_text(whole, with_definitions(original, given.main, added, scratch.path()));
   const std::string missing =
       fmt::format("cannot run {}; install Quint, or name it with --quint or in PARLEY_QUINT", program);
   using Words = std::vector<std::string>;
   for (const Words& command :
        {Words{program, "typecheck", whole}, Words{program, "parse", whole, "--out", tree, "--source-map", places}})
-    if (const ToolRun run = run_parser(command, stop, missing); run.status != 0) refuse_with(file, "Quint", run.output);
+    if (const modules::ToolRun run = run_parser(command, stop, missing); run.status != 0)
+      refuse_with(file, "Quint", run.output);
   std::string source_map = support::read_text_file(places, kMostTreeMib);
-  const std::string copy = faults::write_json(whole);
+  const std::string copy = support::write_json(whole);
   if (const std::size_t at = source_map.find(copy); at != std::string::npos)
-    source_map.replace(at, copy.size(), faults::write_json(original.native()));
+    source_map.replace(at, copy.size(), support::write_json(original.native()));
   return {support::read_text_file(tree, kMostTreeMib), source_map};
 }
 
@@ -212,11 +214,11 @@ QuintOutput parse_with_quint(const std::filesystem::path& file, const FiniteComm
   const auto key = [&] {
     std::vector<std::string> parts{identity_of_program(given.quint), added, added.empty() ? "" : given.main};
     add_quint_sources(whole, folder, parts);
-    return "quint2-" + digest_of(parts);
+    return "quint2-" + modules::digest_of(parts);
   };
   const std::string name = key();
   try {
-    const BuildCache cache;
+    const modules::BuildCache cache;
     return {
         support::read_text_file(cache.entry(name + ".tree"), kMostTreeMib),
         with_other_folder(support::read_text_file(cache.entry(name + ".places"), kMostTreeMib), any_folder, folder)};
@@ -225,7 +227,7 @@ QuintOutput parse_with_quint(const std::filesystem::path& file, const FiniteComm
   QuintOutput output = run_quint(file, given, added, stop);
   if (key() != name) return output;
   try {
-    const BuildCache cache;
+    const modules::BuildCache cache;
     cache.write(name + ".tree", output.tree);
     cache.write(name + ".places", with_other_folder(output.source_map, folder, any_folder));
   } catch (const std::runtime_error&) {  // it only saves time
@@ -233,4 +235,4 @@ QuintOutput parse_with_quint(const std::filesystem::path& file, const FiniteComm
   return output;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -5,7 +5,7 @@
 #include "models/finite/spec.hpp"
 #include "targets/specs/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // The tree as SANY, the parser in the TLA+ tools, exports it. SANY itself runs only where Parley's own parser fails,
 // or if PARLEY_TLA_PARSER is sany.
@@ -25,4 +25,4 @@ struct QuintOutput {
 QuintOutput parse_with_quint(const std::filesystem::path& file, const FiniteCommand& given, const std::string& added,
                              const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

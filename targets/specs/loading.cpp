@@ -16,7 +16,7 @@
 #include "verbs/core/explore_command.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::pair<const char*, std::string FiniteCommand::*> kNamingOptions[] = {
@@ -35,7 +35,7 @@ void refuse_other_options(const Command& command, bool is_quint) {
   if (command.files.size() > 1)
     throw InputError(command.files[1].string(), "",
                      "expected one finite specification; a .cfg file goes after --config");
-  const VerifyCommand& wanted = command.own<VerifyCommand>();
+  const verbs::VerifyCommand& wanted = command.own<verbs::VerifyCommand>();
   refuse(wanted.infer, "--infer", ".pyv models");
   refuse(wanted.vacuity, "--vacuity", "threshold automata and .pyv models");
   refuse(!wanted.certificate.empty(), "--certificate", "threshold automata and .pyv models");
@@ -43,14 +43,14 @@ void refuse_other_options(const Command& command, bool is_quint) {
   refuse(wanted.tightest, "--tightest", "threshold automata");
   refuse(!command.engine.empty() && command.engine != "auto" && command.engine != "bfs", "--engine",
          "threshold automata and protocols");
-  const ExploreCommand& asked = command.own<ExploreCommand>();
+  const verbs::ExploreCommand& asked = command.own<verbs::ExploreCommand>();
   refuse(asked.symmetry, "--symmetry", "protocols; a .cfg file names a SYMMETRY");
   refuse(asked.reduction, "--reduction", "protocols");
   refuse(asked.partial_order, "--partial-order", "protocols");
   refuse(asked.walks > 0U, "--walks", "protocols; attack makes random runs");
-  refuse(command.own<AttackCommand>().conform, "--conform", "protocols");
-  refuse(!command.own<AttackCommand>().from.empty(), "--from", "protocols");
-  refuse(!given.inductive.empty() && command.verb_has(VerbRow::kMakesRuns), "--inductive", "verify and tour");
+  refuse(command.own<verbs::AttackCommand>().conform, "--conform", "protocols");
+  refuse(!command.own<verbs::AttackCommand>().from.empty(), "--from", "protocols");
+  refuse(!given.inductive.empty() && command.verb_has(verbs::VerbRow::kMakesRuns), "--inductive", "verify and tour");
   refuse(is_quint && !given.config.empty(), "--config", "TLA+");
   refuse(is_quint && !given.cinit.empty(), "--cinit", "TLA+");
   refuse(is_quint && !command.settings.empty(), "--set", "TLA+");
@@ -93,7 +93,7 @@ finite::TlcConfig configuration(const Command& command, bool is_quint, finite::p
   if (is_launch) config = read_launch(text, file.native(), command.files[0].stem().native(), spec);
   if (!file.empty() && !is_launch) config = read_tlc_config(text, file.native(), spec);
   if (file.empty() && !is_quint) config = default_configuration(command, algorithms, spec);
-  config.is_for_tlc = command.verb_has(VerbRow::kOwnWords);
+  config.is_for_tlc = command.verb_has(verbs::VerbRow::kOwnWords);
   config.needs_property = !config.is_for_tlc || file.empty();
   for (const std::string& setting : command.settings) try {
       for (const finite::Override& one : read_tlc_config("CONSTANT " + setting, "--set " + setting, spec).overrides)
@@ -106,7 +106,7 @@ finite::TlcConfig configuration(const Command& command, bool is_quint, finite::p
     for (const std::string& name : names)
       config.sections[section].push_back({std::string(support::trim(name)), spec.place(option, 0)});
   };
-  const VerifyCommand& asked = command.own<VerifyCommand>();
+  const verbs::VerifyCommand& asked = command.own<verbs::VerifyCommand>();
   if (!given.invariants.empty() || !given.temporal.empty() || !given.inductive.empty() || !asked.specs.empty()) {
     std::vector<std::string> invariants = given.invariants;
     invariants.insert(invariants.end(), asked.specs.begin(), asked.specs.end());
@@ -151,7 +151,7 @@ finite::Problem read_problem(const Command& command, finite::Spec& spec, std::st
   support::read_text_file(file, kMostSourceMib);  // for its errors, which are plainer than the parsers'
   nlohmann::json options = posing_options(command);
   options.erase("stored_translation");  // the tree shows it, and so checkpoints from before this option resume with it
-  std::vector<std::string> read{"", faults::write_json(options)};
+  std::vector<std::string> read{"", support::write_json(options)};
   finite::pluscal::Modules algorithms = algorithms_for(command.own<FiniteCommand>());
   finite::TlcConfig config = configuration(command, is_quint, algorithms, spec, read[0]);
   std::unique_ptr<finite::Definitions> definitions;
@@ -165,7 +165,7 @@ finite::Problem read_problem(const Command& command, finite::Spec& spec, std::st
     read.push_back(tree_with_algorithms(command, algorithms, config, spec, stop));
     definitions = read_sany(read.back(), file, config.overrides, spec);
   }
-  digest = digest_of(read);
+  digest = modules::digest_of(read);
   try {
     return pose_problem(config, spec.place(file.native(), 0), *definitions, spec);
   } catch (const InputError& error) {
@@ -177,7 +177,7 @@ nlohmann::json posing_options(const Command& command) {
   const FiniteCommand& given = command.own<FiniteCommand>();
   nlohmann::json options{{"set", command.settings},
                          {"inv", given.invariants},
-                         {"spec", command.own<VerifyCommand>().specs},
+                         {"spec", command.own<verbs::VerifyCommand>().specs},
                          {"temporal", given.temporal}};
   for (const auto& [name, member] : kNamingOptions) options[name] = given.*member;
   if (!given.config.empty()) options["config"] = absolute(given.config).string();
@@ -192,7 +192,7 @@ void adopt_posing_options(const nlohmann::json& stored, Command& command) {
   command.settings.insert(command.settings.begin(), settings.begin(), settings.end());
   if (given.invariants.empty()) stored.at("inv").get_to(given.invariants);
   if (given.temporal.empty()) stored.at("temporal").get_to(given.temporal);
-  stored.at("spec").get_to(command.own<VerifyCommand>().specs);
+  stored.at("spec").get_to(command.own<verbs::VerifyCommand>().specs);
   for (const auto& [name, member] : kNamingOptions)
     if ((given.*member).empty()) stored.at(name).get_to(given.*member);
   if (given.config.empty()) given.config = stored.value("config", "");
@@ -200,4 +200,4 @@ void adopt_posing_options(const nlohmann::json& stored, Command& command) {
   if (!given.deadlock && stored.contains("deadlock")) given.deadlock = stored.at("deadlock").get<bool>();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -4,7 +4,7 @@
 #include "verbs/core/explore_command.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // The names are Apalache's and Quint's.
@@ -27,9 +27,10 @@ void add_finite_options(CLI::App& verify, Command& command) {
   const auto lacks = [&](const char* name) { return verify.get_option_no_throw(name) == nullptr; };
   if (lacks("--set")) add("--set", command.settings, "a constant as in a .cfg file, such as N=4");
   if (lacks("--depth"))
-    add("--depth,--length,--max-steps", command.own<VerifyCommand>().depth, "the most steps")->check(whole_number());
+    add("--depth,--length,--max-steps", command.own<verbs::VerifyCommand>().depth, "the most steps")
+        ->check(whole_number());
   if (verify.get_name() == "simulate")
-    add("--liveness", command.own<ExploreCommand>().liveness,
+    add("--liveness", command.own<verbs::ExploreCommand>().liveness,
         "search for fair loops among the states of the runs: on (default) or off")
         ->check(CLI::IsMember({"on", "off"}));
   add("--main", given.main, "Quint's main module");
@@ -55,10 +56,10 @@ void declare_specification_options(CLI::App& app, Command& command) {
 
 // A threshold automaton in TLA+ is also a specification, and the options say which is meant.
 bool names_finite_instance(const Command& command) {
-  if (command.verb_has(VerbRow::kOwnWords)) return true;
+  if (command.verb_has(verbs::VerbRow::kOwnWords)) return true;
   if (command.files.empty() || command.names_code_alone()) return false;
   return command.own<FiniteCommand>().is_asked_for ||
-         (command.files.front().extension() == ".tla" && command.own<VerifyCommand>().depth);
+         (command.files.front().extension() == ".tla" && command.own<verbs::VerifyCommand>().depth);
 }
 
 }  // namespace
@@ -67,4 +68,4 @@ const TargetType kSpecificationTarget{
     "TLA+ or Quint",       open_in_plugin<SpecsTarget>, declare_specification_options, "",
     names_finite_instance, /*has_own_tour=*/true};
 
-}  // namespace parley::cli
+}  // namespace parley::targets

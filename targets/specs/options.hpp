@@ -4,7 +4,7 @@
 #include "targets/core/target.hpp"
 #include "verbs/verify/model_file.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Empty: not given.
 struct FiniteCommand {
@@ -29,8 +29,8 @@ extern const TargetType kSpecificationTarget;
 // The entry point. Throws InputError.
 Target open_specification(Command command);
 
-struct SpecsTarget : TlaReader {
+struct SpecsTarget : verbs::TlaReader {
   decltype(&open_specification) open = open_specification;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

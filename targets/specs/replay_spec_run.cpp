@@ -13,7 +13,7 @@
 #include "targets/specs/run_views.hpp"
 #include "targets/specs/spec_job.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 std::vector<finite::Step> stored_steps(finite::Spec& spec, const nlohmann::json& trace) {
@@ -217,7 +217,7 @@ VerbOutcome replay_spec_run(const VerbCall& call) try {
   result.verb = "replay";
   result.file = command.files[0];
   if (command.files.size() > 1) throw InputError(command.files[1].string(), "", "expected one run of a specification");
-  const nlohmann::json trace = faults::parse_json(support::read_text_file(result.file, kMostMib), result.file);
+  const nlohmann::json trace = support::parse_json(support::read_text_file(result.file, kMostMib), result.file);
   finite::Finding finding = stored_finding(result.file, trace);
   std::string steps = stored_run_text(trace, finding);
   world::Scope scope{{}, {}, {{"run", "only the recorded run"}}};
@@ -227,7 +227,7 @@ VerbOutcome replay_spec_run(const VerbCall& call) try {
     scope.limit("not_executed", true,
                 fmt::format("the verdict is as recorded, and the run was not executed again: {}", error.what()));
   }
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   result.verdicts.push_back({finding.property, finding.verdict, 0, finding.note});
   result.metrics["steps"] = static_cast<double>(trace.at("states").size() - 1);
   call.tell("{}{} {}: {}\n", steps, finding.property, to_string(finding.verdict), finding.note);
@@ -237,4 +237,4 @@ VerbOutcome replay_spec_run(const VerbCall& call) try {
                    fmt::format("expected a run in the Informal Trace Format: {}", error.what()));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,7 +7,7 @@
 #include "models/finite/notation.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 using finite::Kind;
@@ -95,8 +95,8 @@ std::string indented(const Spec& spec, Value value, const std::string& margin = 
 }
 
 std::string value_row(const Spec& spec, const std::string& name, Value value) {
-  return fmt::format("<tr><th>{}</th><td class=value>{}</td></tr>\n", escape_html(name),
-                     escape_html(indented(spec, value)));
+  return fmt::format("<tr><th>{}</th><td class=value>{}</td></tr>\n", explain::escape_html(name),
+                     explain::escape_html(indented(spec, value)));
 }
 
 }  // namespace
@@ -143,11 +143,11 @@ std::string run_page(const Spec& spec, const finite::Finding& finding, const fin
       ".both a{{color:inherit;text-decoration:none}}.both li{{margin:.3em 0}}"
       ".loop{{border-left:3px solid var(--bad);padding-left:.5em}}</style>\n"
       "<p><span class=\"{0}\">{0}</span>: {1}</p>\n<div class=both><div><h2>Steps</h2><ul>\n",
-      to_string(finding.verdict), escape_html(finding.note));
+      to_string(finding.verdict), explain::escape_html(finding.note));
   for (std::size_t step = 0; step < finding.run.size(); ++step)
     html +=
         fmt::format("<li{}><a href=\"#step{}\">{}</a></li>\n", step > finding.loop.value_or(step) ? " class=loop" : "",
-                    step, escape_html(terminal_line(step_title(spec, finding.run, step))));
+                    step, explain::escape_html(terminal_line(step_title(spec, finding.run, step))));
   if (finding.loop) html += "<li class=loop>" + loop_text(finding) + "</li>";
   html += fmt::format("</ul></div><div><h2>{}</h2><table>\n", culprits.empty() ? "Last state" : "Values that break it");
   for (const auto& [name, value] : culprits) html += value_row(spec, name, value);
@@ -155,17 +155,18 @@ std::string run_page(const Spec& spec, const finite::Finding& finding, const fin
     for (const auto& [name, value] : shown_in(spec, finding.run.back())) html += value_row(spec, name, value);
   html += "</table></div></div>\n" + frame;
   for (std::size_t step = 0; step < finding.run.size(); ++step) {
-    html += fmt::format("<h2 id=step{}>{}</h2><table>\n", step, escape_html(step_title(spec, finding.run, step)));
+    html +=
+        fmt::format("<h2 id=step{}>{}</h2><table>\n", step, explain::escape_html(step_title(spec, finding.run, step)));
     for (const auto& [path, before, after] : changes_of(spec, finding.run, step))
-      html += fmt::format("<tr><th>{}</th><td><del>{}</del> <ins>{}{}</ins></td></tr>\n", escape_html(path),
-                          escape_html(before), before.empty() ? "+ " : "", escape_html(after));
+      html += fmt::format("<tr><th>{}</th><td><del>{}</del> <ins>{}{}</ins></td></tr>\n", explain::escape_html(path),
+                          explain::escape_html(before), before.empty() ? "+ " : "", explain::escape_html(after));
     html += fmt::format("</table><details{}><summary>All variables</summary><table>\n", step == 0 ? " open" : "");
     if (finding.run[step].alias != nullptr) html += value_row(spec, "ALIAS", finding.run[step].alias);
     for (std::size_t at = 0; at < spec.variables.size(); ++at)
       html += value_row(spec, variable_name(spec, at), finding.run[step].state[at]);
     html += "</table></details>\n";
   }
-  return page_html(finding.property, html);
+  return explain::page_html(finding.property, html);
 }
 
 std::string run_itf(const Spec& spec, const finite::Finding& finding, const std::string& source,
@@ -188,7 +189,7 @@ std::string run_itf(const Spec& spec, const finite::Finding& finding, const std:
     state["#meta"] = {{"index", index}};
     trace["states"].push_back(std::move(state));
   }
-  return faults::write_json(trace) + "\n";
+  return support::write_json(trace) + "\n";
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

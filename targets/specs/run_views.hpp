@@ -5,7 +5,7 @@
 
 #include "checker/finite/symbolic/culprits.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 std::string step_title(const finite::Spec& spec, const std::vector<finite::Step>& run, std::size_t step);
 std::string state_text(const finite::Spec& spec, const finite::State& state);
@@ -21,4 +21,4 @@ std::string run_page(const finite::Spec& spec, const finite::Finding& finding, c
 std::string run_itf(const finite::Spec& spec, const finite::Finding& finding, const std::string& source,
                     const nlohmann::json& origin);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

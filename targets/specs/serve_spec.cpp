@@ -7,7 +7,7 @@
 #include "targets/specs/run_views.hpp"
 #include "targets/specs/spec_job.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 class SpecWalk final : public explore::Walk {
@@ -107,7 +107,7 @@ VerbOutcome serve_spec(const VerbCall& call) {
   shown.protocol = shown.file.stem();
   shown.document = {{"description", job.report.instance}};
   const finite::Turn turn(job.workshop);
-  return plugin<WalkPlugin>().of_states(call, shown, std::make_unique<SpecWalk>(job), nullptr);
+  return modules::plugin<WalkPlugin>().of_states(call, shown, std::make_unique<SpecWalk>(job), nullptr);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -14,12 +14,13 @@
 #include "verbs/command/settle.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 std::uint64_t bytes_for(const Command& command) {
   if (command.max_memory_mib) return *command.max_memory_mib << 20;
-  return (memory_bytes() == 0 ? UINT64_MAX : memory_bytes()) / 2 / (ranks() == nullptr ? 1 : ranks()->here());
+  return (experiment::memory_bytes() == 0 ? UINT64_MAX : experiment::memory_bytes()) / 2 /
+         (experiment::ranks() == nullptr ? 1 : experiment::ranks()->here());
 }
 
 finite::Spec& with_surroundings(finite::Spec& spec, const VerbCall& call, bool is_sampling) {
@@ -30,14 +31,15 @@ finite::Spec& with_surroundings(finite::Spec& spec, const VerbCall& call, bool i
   around.folder = absolute(command.files[0]).parent_path();
   around.seed = command.seed.value_or(1);
   around.is_sampling = is_sampling;
-  around.draws_seeds = around.is_sampling || command.verb_has(VerbRow::kReplays);
-  if (command.own<VerifyCommand>().depth) around.depth = static_cast<std::int64_t>(*command.own<VerifyCommand>().depth);
+  around.draws_seeds = around.is_sampling || command.verb_has(verbs::VerbRow::kReplays);
+  if (command.own<verbs::VerifyCommand>().depth)
+    around.depth = static_cast<std::int64_t>(*command.own<verbs::VerifyCommand>().depth);
   return spec;
 }
 
 }  // namespace
 
-SpecJob::SpecJob(const VerbCall& call, bool is_sampling)
+targets::SpecJob(const VerbCall& call, bool is_sampling)
     : command(call.command),
       listener(call.listener),
       problem(read_problem(command, with_surroundings(spec, call, is_sampling), digest, call.stop)),
@@ -51,7 +53,7 @@ SpecJob::SpecJob(const VerbCall& call, bool is_sampling)
       return nullptr;
     }
   });
-  spec.surroundings.is_muted = command.verb_has(VerbRow::kReplays);
+  spec.surroundings.is_muted = command.verb_has(verbs::VerbRow::kReplays);
 }
 
 std::string SpecJob::inputs_text() {
@@ -87,9 +89,9 @@ VerbResult SpecJob::result_of(const std::vector<finite::Finding>& findings) cons
   scope.limit("instance", true, "one instance of the model" + (report.instance.empty() ? "" : ", " + report.instance));
   scope.limit("length", is_shallow,
               fmt::format("only runs of up to {} steps ({})", report.steps,
-                          spec.surroundings.wants_exit         ? "the specification has ended the search"
-                          : command.own<VerifyCommand>().depth ? "--length"
-                                                               : "--timeout"));
+                          spec.surroundings.wants_exit                ? "the specification has ended the search"
+                          : command.own<verbs::VerifyCommand>().depth ? "--length"
+                                                                      : "--timeout"));
   scope.limit("cut_sets", !spec.cut_sets.empty(),
               fmt::format("only a part of the infinite {}", fmt::join(spec.cut_sets, " and ")));
   scope.limit("choice", !report.choices.empty(), report.choices);
@@ -98,21 +100,22 @@ VerbResult SpecJob::result_of(const std::vector<finite::Finding>& findings) cons
   scope.limit("random", !spec.salts.empty(), "only some outcomes of the random operators (--seed)");
   scope.limit("registers", problem.is_stateful,
               "the search uses registers, statistics or files, as TLC does with one worker");
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   return result;
 }
 
-std::vector<KeptFile> SpecJob::files_of(const finite::Finding& finding, const std::string& stem,
-                                        VerbResult result) const {
+std::vector<experiment::KeptFile> SpecJob::files_of(const finite::Finding& finding, const std::string& stem,
+                                                    VerbResult result) const {
   nlohmann::json origin{{"version", 1},
                         {"file", absolute(command.files[0]).string()},
                         {"property", finding.property},
                         {"verdict", to_string(finding.verdict)},
                         {"options", posing_options(command)}};
   if (!spec.salts.empty()) origin["seed"] = spec.surroundings.seed;
-  settle_result(command, result);
+  verbs::settle_result(command, result);
   return {{stem + ".itf.json", run_itf(spec, finding, command.files[0], origin)},
-          {stem + ".html", run_page(spec, finding, culprits_of(spec, finding, budget), frame_html(to_json(result)))}};
+          {stem + ".html", run_page(spec, finding, culprits_of(spec, finding, budget),
+                                    explain::frame_html(experiment::to_json(result)))}};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,7 +7,7 @@
 #include "checker/finite/symbolic/verify.hpp"
 #include "targets/specs/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Use it within Budget::with_large_stack().
 struct SpecJob {
@@ -20,10 +20,11 @@ struct SpecJob {
   // What the constants have read from files and the environment. A checkpoint is of no use with other inputs.
   std::string inputs_text();
   // STEM.itf.json and STEM.html.
-  std::vector<KeptFile> files_of(const finite::Finding& finding, const std::string& stem, VerbResult result) const;
+  std::vector<experiment::KeptFile> files_of(const finite::Finding& finding, const std::string& stem,
+                                             VerbResult result) const;
 
   const Command command;
-  Listener& listener;
+  verbs::Listener& listener;
   const std::chrono::steady_clock::time_point begun = std::chrono::steady_clock::now();
   mutable finite::Spec spec;  // evaluation adds values
   std::string digest;
@@ -42,4 +43,4 @@ VerbOutcome attack_spec(const VerbCall& call);
 VerbOutcome serve_spec(const VerbCall& call);
 VerbOutcome replay_spec_run(const VerbCall& call);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

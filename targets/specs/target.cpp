@@ -4,7 +4,7 @@
 #include "targets/specs/spec_job.hpp"
 #include "targets/specs/tlc/run_tlc.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 template <VerbOutcome (*kVerb)(const VerbCall&)>
@@ -12,10 +12,11 @@ VerbOutcome on_large_stack(const VerbCall& call) try {
   VerbOutcome outcome;
   finite::Budget::with_large_stack([&] { outcome = kVerb(call); });
   return outcome;
-} catch (const BuildInterrupted&) {
-  VerbResult result = empty_result(call.command);
-  result.verdicts.push_back(unknown_verdict("all_specifications", VerdictReason::kCutShort, "stopped while parsing"));
-  add_scope({{}, {}, {{"instance", "nothing was checked"}}}, result);
+} catch (const modules::BuildInterrupted&) {
+  VerbResult result = verbs::empty_result(call.command);
+  result.verdicts.push_back(
+      experiment::unknown_verdict("all_specifications", experiment::VerdictReason::kCutShort, "stopped while parsing"));
+  experiment::add_scope({{}, {}, {{"instance", "nothing was checked"}}}, result);
   call.listener.decided(result.file, result.verdicts.front());
   return told(std::move(result));
 }
@@ -44,8 +45,8 @@ Target open_specification(Command command) {
 
 finite::FollowedRuns follow_in_spec(const std::filesystem::path& module, const std::string& class_path,
                                     const finite::RunsToFollow& runs, const std::atomic<bool>& stop,
-                                    Listener* listener) try {
-  Listener silent;
+                                    verbs::Listener* listener) try {
+  verbs::Listener silent;
   Command command;
   command.verb = "conform";
   command.files = {module};
@@ -60,8 +61,8 @@ finite::FollowedRuns follow_in_spec(const std::filesystem::path& module, const s
     found.warnings.insert(found.warnings.end(), job.spec.warnings.begin(), job.spec.warnings.end());
   });
   return found;
-} catch (const BuildInterrupted&) {
+} catch (const modules::BuildInterrupted&) {
   return {{}, "stopped while parsing"};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -1,7 +1,7 @@
 #include "targets/studies/options.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 const TargetType kStudyTarget{"a study", open_study_case};
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,11 +3,11 @@
 
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 extern const TargetType kStudyTarget;
 
 // The entry point. Throws InputError.
 Target open_study_case(Command command);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -15,7 +15,7 @@
 #include "support/parallel.hpp"
 #include "verbs/sweep/tables.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -41,15 +41,15 @@ StudyConditions conditions_of(const VerbOptions& options) {
 }
 
 // The verbs that the study answers, for people.
-std::string answered(const StudyEntry& entry) {
+std::string answered(const modules::StudyEntry& entry) {
   std::vector<std::string_view> verbs;
   for (const StudyVerb verb : {StudyVerb::kExplore, StudyVerb::kSimulate, StudyVerb::kAttack})
     if (answer_of(entry, verb) != nullptr) verbs.push_back(to_string(verb));
   return fmt::format("{}", fmt::join(verbs, ", "));
 }
 
-KeptFile case_file(const StudyEntry& entry, StudyVerb verb, std::uint64_t seed, std::size_t number,
-                   const StudyOutcome::Counterexample& found) {
+experiment::KeptFile case_file(const modules::StudyEntry& entry, StudyVerb verb, std::uint64_t seed, std::size_t number,
+                               const modules::StudyOutcome::Counterexample& found) {
   json document{{"verb", to_string(verb)},
                 {"property", found.property},
                 {"seed", seed},
@@ -57,13 +57,16 @@ KeptFile case_file(const StudyEntry& entry, StudyVerb verb, std::uint64_t seed, 
                 {"experiment", found.experiment}};
   const std::string suffix = number == 0 ? "" : fmt::format("-{}", number + 1);
   return {fmt::format("{}-{}{}{}", entry.name, found.property, suffix, kStudyCaseSuffix),
-          faults::write_json(document, 2) + "\n"};
+          support::write_json(document, 2) + "\n"};
 }
 
-void keep_counterexamples(const StudyEntry& entry, StudyVerb verb, const StudyOutcome& outcome, VerbResult& result) {
+void keep_counterexamples(const modules::StudyEntry& entry, StudyVerb verb, const modules::StudyOutcome& outcome,
+                          VerbResult& result) {
   for (std::size_t index = 0; index < outcome.counterexamples.size(); ++index) {
-    const StudyOutcome::Counterexample& found = outcome.counterexamples[index];
-    const auto same = [&](const StudyOutcome::Counterexample& other) { return other.property == found.property; };
+    const modules::StudyOutcome::Counterexample& found = outcome.counterexamples[index];
+    const auto same = [&](const modules::StudyOutcome::Counterexample& other) {
+      return other.property == found.property;
+    };
     const auto end = outcome.counterexamples.begin() + static_cast<std::ptrdiff_t>(index);
     const auto number = std::count_if(outcome.counterexamples.begin(), end, same);
     result.lines.push_back(fmt::format("{}:", found.property));
@@ -77,13 +80,13 @@ std::string cut_short(const std::string& note) {
   return note.empty() || note.starts_with("stopped") ? "stopped" : "cut short: " + note;
 }
 
-VerbResult to_result(const Experiment& experiment, const StudyEntry& entry, StudyVerb verb, std::uint64_t seed,
-                     const StudyOutcome& outcome, double seconds, bool was_stopped) {
-  VerbResult result = empty_result(to_string(verb), experiment.file, seed);
+VerbResult to_result(const Experiment& experiment, const modules::StudyEntry& entry, StudyVerb verb, std::uint64_t seed,
+                     const modules::StudyOutcome& outcome, double seconds, bool was_stopped) {
+  VerbResult result = verbs::empty_result(to_string(verb), experiment.file, seed);
   result.seconds = seconds;
   result.metrics = outcome.metrics;
   for (const StudyVerdict& verdict : outcome.verdicts)
-    if (is_wanted(experiment, verdict.property))
+    if (modules::is_wanted(experiment, verdict.property))
       result.verdicts.push_back(
           {verdict.property, verdict.verdict, seconds,
            was_stopped && verdict.verdict == Verdict::kUnknown ? cut_short(verdict.note) : verdict.note});
@@ -92,13 +95,13 @@ VerbResult to_result(const Experiment& experiment, const StudyEntry& entry, Stud
       result.lines.push_back(fmt::format("stopped: no table {}", table.name));
       continue;
     }
-    result.tables.push_back(to_json(table));
-    for (std::string& line : to_table_lines(table)) result.lines.push_back(std::move(line));
+    result.tables.push_back(verbs::to_json(table));
+    for (std::string& line : verbs::to_table_lines(table)) result.lines.push_back(std::move(line));
     result.lines.emplace_back();
-    result.files.push_back({table.name + ".csv", to_csv(table)});
+    result.files.push_back({table.name + ".csv", verbs::to_csv(table)});
   }
   keep_counterexamples(entry, verb, outcome, result);
-  add_scope({{}, {}, {{"study", "only the cases that the parameters of the study select"}}}, result);
+  experiment::add_scope({{}, {}, {{"study", "only the cases that the parameters of the study select"}}}, result);
   return result;
 }
 
@@ -114,7 +117,7 @@ void refuse_run_options(StudyVerb verb, const VerbOptions& options) {
 
 }  // namespace
 
-StudyEntry::Answer answer_of(const StudyEntry& entry, StudyVerb verb) {
+modules::StudyEntry::Answer answer_of(const modules::StudyEntry& entry, StudyVerb verb) {
   switch (verb) {
     case StudyVerb::kExplore:
       return entry.explore;
@@ -128,16 +131,16 @@ StudyEntry::Answer answer_of(const StudyEntry& entry, StudyVerb verb) {
 
 VerbResult run_study(const Experiment& experiment, StudyVerb verb, const VerbOptions& options) {
   refuse_run_options(verb, options);
-  const StudyEntry& entry = find_study(experiment);
+  const modules::StudyEntry& entry = modules::find_study(experiment);
   entry.validate(experiment);
-  const StudyEntry::Answer answer = answer_of(entry, verb);
+  const modules::StudyEntry::Answer answer = answer_of(entry, verb);
   if (answer == nullptr)
     throw NotApplicable(
         experiment.file.string(), "/study",
         fmt::format("{} has no answer for {}, only for {}", entry.name, to_string(verb), answered(entry)));
   const auto begin = std::chrono::steady_clock::now();
   const StudyConditions conditions = conditions_of(options);
-  const StudyOutcome outcome = answer(experiment, conditions);
+  const modules::StudyOutcome outcome = answer(experiment, conditions);
   const double seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   return to_result(experiment, entry, verb, options.seed, outcome, seconds, conditions.is_stopped());
 }
@@ -159,7 +162,7 @@ VerbResult replay_study(const Place& root, const VerbOptions& options) {
   root.only({"verb", "property", "seed", "story", "experiment"});
   const StudyVerb verb = static_cast<StudyVerb>(root.require("verb").one_of({"explore", "simulate", "attack"}));
   const std::string property = root.require("property").text();
-  Experiment experiment = parse_experiment(root.require("experiment").json(), root.file());
+  Experiment experiment = experiment::parse_experiment(root.require("experiment").json(), root.file());
   if (!experiment.is_study) root.require("experiment").fail_at("study", "expected the experiment of a study");
   experiment.properties.clear();
   VerbOptions again = options;
@@ -174,4 +177,4 @@ VerbResult replay_study(const Place& root, const VerbOptions& options) {
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

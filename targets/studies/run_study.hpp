@@ -9,7 +9,7 @@
 #include "targets/core/target.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 enum class StudyVerb { kExplore, kSimulate, kAttack };
 
@@ -18,7 +18,7 @@ constexpr std::string_view to_string(StudyVerb verb) {
 }
 
 // Null where the study has no answer for the verb.
-StudyEntry::Answer answer_of(const StudyEntry& entry, StudyVerb verb);
+modules::StudyEntry::Answer answer_of(const modules::StudyEntry& entry, StudyVerb verb);
 
 // REQUIRES: experiment.is_study. Throws InputError, NotApplicable where the study has no answer for the verb.
 VerbResult run_study(const Experiment& experiment, StudyVerb verb, const VerbOptions& options);
@@ -35,4 +35,4 @@ std::vector<std::string> read_story(const Place& root);
 // Carries out its case: the property is violated again, or is not. Throws InputError.
 VerbResult replay_study(const Place& root, const VerbOptions& options);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -2,7 +2,7 @@
 #include "targets/studies/options.hpp"
 #include "targets/studies/run_study.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 VerbOutcome replay_study_case(const VerbCall& call) {
@@ -10,7 +10,7 @@ VerbOutcome replay_study_case(const VerbCall& call) {
   VerbOptions options;
   options.threads = call.command.threads;
   options.stop = &call.stop;
-  const nlohmann::json document = read_json_file(file);
+  const nlohmann::json document = support::read_json_file(file);
   return {.result = replay_study(Place(document, file.string()), options), .page = VerbOutcome::Page::kReplayedFile};
 }
 
@@ -21,4 +21,4 @@ Target open_study_case(Command command) {
   return {std::move(command), kVerbs};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -21,9 +21,9 @@ using nlohmann::json;
 
 std::optional<InputError> refusal_of(const std::filesystem::path& file, const std::vector<std::string>& settings = {}) {
   try {
-    Experiment experiment = read_experiment(file, settings);
-    find_models(experiment);
-    if (!experiment.is_plain) find_protocol(experiment).validate(experiment);
+    Experiment experiment = experiment::read_experiment(file, settings);
+    experiment::find_models(experiment);
+    if (!experiment.is_plain) verbs::find_protocol(experiment).validate(experiment);
     return std::nullopt;
   } catch (const InputError& error) {
     return error;
@@ -232,10 +232,10 @@ TEST(BadExperiments, UnchangedItIsGood) {
 // Also of an experiment that sweeps.
 std::optional<InputError> refusal_of_points(const std::filesystem::path& file) {
   try {
-    for (SweepPoint& point : read_sweep(file, {})) {
-      if (point.experiment.is_study) find_study(point.experiment).validate(point.experiment);
+    for (SweepPoint& point : verbs::read_sweep(file, {})) {
+      if (point.experiment.is_study) modules::find_study(point.experiment).validate(point.experiment);
       if (!point.experiment.is_plain && !point.experiment.is_study)
-        find_protocol(point.experiment).validate(point.experiment);
+        verbs::find_protocol(point.experiment).validate(point.experiment);
     }
     return std::nullopt;
   } catch (const InputError& error) {

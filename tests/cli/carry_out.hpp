@@ -15,7 +15,7 @@ namespace parley::cli {
 using Verb = VerbResult (*ProtocolEntry::*)(const Experiment&, const VerbOptions&);
 
 inline VerbResult carry_out(Verb verb, Experiment experiment, const VerbOptions& options = {}) {
-  const ProtocolEntry& entry = find_protocol(experiment);
+  const ProtocolEntry& entry = verbs::find_protocol(experiment);
   entry.validate(experiment);
   return (entry.*verb)(experiment, options);
 }
@@ -24,7 +24,7 @@ inline VerbResult carry_out(Verb verb, Experiment experiment, const VerbOptions&
 inline std::vector<VerbResult> carry_out(Verb verb, const std::string& example, const std::vector<std::string>& set,
                                          const VerbOptions& options = {}) {
   std::vector<VerbResult> results;
-  for (const SweepPoint& point : read_sweep(std::filesystem::path(source_dir()) / "examples" / example, set))
+  for (const SweepPoint& point : verbs::read_sweep(std::filesystem::path(source_dir()) / "examples" / example, set))
     results.push_back(carry_out(verb, point.experiment, options));
   return results;
 }
@@ -32,7 +32,7 @@ inline std::vector<VerbResult> carry_out(Verb verb, const std::string& example, 
 // A campaign that should find nothing, and so uses all of its effort.
 inline VerbResult control_campaign(const std::string& example, const std::vector<std::string>& set) {
   VerbOptions options;
-  options.effort = small_or_whole(1.0, kDefaultEffort);
+  options.effort = small_or_whole(1.0, verbs::kDefaultEffort);
   return carry_out(&ProtocolEntry::attack, example, set, options).at(0);
 }
 

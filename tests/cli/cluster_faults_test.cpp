@@ -78,7 +78,7 @@ pid_t fork_owner(int signal, int& status) {
   const pid_t owner = fork();
   if (owner == 0) {
     try {
-      const Namespaces own(2);
+      const cluster::Namespaces own(2);
       raise(signal);
     } catch (const EnvironmentError&) {
     }
@@ -95,7 +95,7 @@ TEST(ClusterNamespaces, ThoseOfAKilledOwnerGoWithTheNextCluster) {
   EXPECT_TRUE(has_namespace(killed));
   const pid_t living = fork_owner(SIGSTOP, status);
   EXPECT_FALSE(has_namespace(killed));
-  { const Namespaces next(1); }
+  { const cluster::Namespaces next(1); }
   EXPECT_TRUE(has_namespace(living));
   kill(living, SIGCONT);
   waitpid(living, &status, 0);

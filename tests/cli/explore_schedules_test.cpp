@@ -53,16 +53,17 @@ TEST_F(ExploreSchedules, ATimeoutInTheFirstFaultySetLeavesABoundForAll) {
   struct Flag : std::atomic<bool> {
     std::atomic<bool>* writable = this;
   } stop;
-  const Experiment pbft = read_experiment(source_dir() + "/examples/pbft.json", {"explore/faulty=1", "faults={}"});
-  ProtocolEntry entry = find_protocol(pbft);
+  const Experiment pbft =
+      experiment::read_experiment(source_dir() + "/examples/pbft.json", {"explore/faulty=1", "faults={}"});
+  ProtocolEntry entry = verbs::find_protocol(pbft);
   entry.explore = [](const Experiment& experiment, const VerbOptions& verb) {
     if (!verb.max_states) *static_cast<const Flag*>(verb.stop)->writable = true;
-    return find_protocol(experiment).explore(experiment, verb);
+    return verbs::find_protocol(experiment).explore(experiment, verb);
   };
   VerbOptions verb;
   verb.engine = "bounded";
   verb.stop = &stop;
-  EXPECT_GE(explore_faulty_sets(entry, pbft, verb).metrics["departures"], 1);
+  EXPECT_GE(verbs::explore_faulty_sets(entry, pbft, verb).metrics["departures"], 1);
   EXPECT_TRUE(stop);
 }
 

@@ -95,7 +95,7 @@ TEST_F(ExploreVerb, WhatAnEarlierRunFoundIsGone) {
   const std::string left = "out/explore-agreement-counterexample.trace.jsonl";
   EXPECT_TRUE(exists(left));
   const std::string other = path("out/explore-other-counterexample.trace.jsonl");  // of another protocol
-  write_text(other, R"({"parley_trace": 1, "protocol": "bracha", "engine": "explore"})");
+  experiment::write_text(other, R"({"parley_trace": 1, "protocol": "bracha", "engine": "explore"})");
   EXPECT_EQ(run({"explore", example("paxos"), "--max-states", "1000"}).status, 3);
   EXPECT_FALSE(exists(left));
   EXPECT_TRUE(std::filesystem::exists(other));

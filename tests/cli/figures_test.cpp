@@ -35,12 +35,12 @@ struct Point {
 
 std::vector<Point> figure(const std::string& name, const std::vector<std::string>& settings) {
   std::vector<SweepPoint> points =
-      read_sweep(std::filesystem::path(source_dir()) / "examples/figures" / (name + ".json"), settings);
-  check_points(points);
+      verbs::read_sweep(std::filesystem::path(source_dir()) / "examples/figures" / (name + ".json"), settings);
+  verbs::check_points(points);
   VerbOptions options;
   options.threads = 2;
   std::vector<Point> found;
-  for (const json& point : simulate_sweep(points, 1, options).points) {
+  for (const json& point : verbs::simulate_sweep(points, 1, options).points) {
     Point& one = found.emplace_back();
     for (const json& swept : point.at("at")) one.at.push_back(swept.at("value").get<double>());
     one.findings = point;

@@ -9,7 +9,7 @@ namespace parley::cli {
 namespace {
 
 TEST(List, GivesAReasonForEveryProtocolWithoutAMap) {
-  for (const ProtocolEntry& entry : registry())
+  for (const ProtocolEntry& entry : verbs::registry())
     EXPECT_EQ(entry.no_model.empty(), entry.project != nullptr) << entry.name;
 }
 

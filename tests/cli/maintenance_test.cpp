@@ -77,7 +77,7 @@ class Maintenance : public VerbFixture {
   }
 
  private:
-  std::vector<tcp::Address> addresses_ = loopback_addresses(10);
+  std::vector<tcp::Address> addresses_ = deploy::loopback_addresses(10);
   std::map<std::uint32_t, std::unique_ptr<Program>> running_;
 };
 
@@ -144,11 +144,11 @@ TEST_F(Maintenance, AGatewayChecksTokenHostAndOrigin) {
 
 // Some protocols need another n, but parameters are read before that is checked.
 TEST_F(Maintenance, EveryListedOverrideIsAParameterOfItsProtocol) {
-  for (const ProtocolSummary& protocol : protocol_summaries()) {
-    if (protocol_named(protocol.name) == nullptr) continue;
+  for (const modules::ProtocolSummary& protocol : modules::protocol_summaries()) {
+    if (verbs::protocol_named(protocol.name) == nullptr) continue;
     nlohmann::json values;
-    for (const UnsafeParameter& parameter : loaded_module(protocol.name).table->unsafe)
-      if (parameter.is_unsafe == nullptr) values[std::string(parameter.name)] = safe_value_of(parameter);
+    for (const UnsafeParameter& parameter : modules::loaded_module(protocol.name).table->unsafe)
+      if (parameter.is_unsafe == nullptr) values[std::string(parameter.name)] = deploy::safe_value_of(parameter);
     if (values.empty()) continue;
     const nlohmann::json experiment{
         {"protocol", protocol.name}, {"n", 4}, {"t", 0}, {"parameters", values}, {"max_ticks", 1}};

@@ -10,12 +10,12 @@ using NetworkFiles = VerbFixture;
 TEST_F(NetworkFiles, TheDocumentNeedsNoSmallFileAfterwards) {
   folder_.write("g.csv", "source,target\na,b\nb,c\n");
   folder_.write("m.csv", ",x,y\nx,0,161.4\ny,158.2,0\n");
-  const Experiment first = read_experiment(folder_.write("e.json", R"({"protocol": "gossip", "t": 0,
+  const Experiment first = experiment::read_experiment(folder_.write("e.json", R"({"protocol": "gossip", "t": 0,
     "topology": {"type": "edge_list", "file": "g.csv"}, "network": {"scheduler": "events",
     "latency": {"type": "regions", "file": "m.csv", "scale": 0.5, "region_of": ["y", "x"]}}})"));
   std::filesystem::remove(path("g.csv"));
   std::filesystem::remove(path("m.csv"));
-  for (const Experiment& experiment : {first, parse_experiment(first.document, "trace")}) {
+  for (const Experiment& experiment : {first, experiment::parse_experiment(first.document, "trace")}) {
     const sim::Regions regions = experiment.network.regions.value_or(sim::Regions{});
     ASSERT_EQ(regions.latency.size(), 2U);
     EXPECT_EQ(experiment.n, 3U);
@@ -27,7 +27,8 @@ TEST_F(NetworkFiles, TheDocumentNeedsNoSmallFileAfterwards) {
 }
 
 TEST_F(NetworkFiles, InlineFractionsAreRounded) {
-  const Experiment experiment = read_experiment(folder_.write("e.json", R"({"protocol": "bracha", "n": 4, "t": 1,
+  const Experiment experiment =
+      experiment::read_experiment(folder_.write("e.json", R"({"protocol": "bracha", "n": 4, "t": 1,
     "network": {"scheduler": "events", "latency": {"type": "regions", "matrix": [[0, 80.7], [79.1, 3.4]]}}})"));
   const sim::Regions regions = experiment.network.regions.value_or(sim::Regions{});
   EXPECT_EQ(regions.latency.at(0).at(0).a, 1);
@@ -38,8 +39,9 @@ TEST_F(NetworkFiles, LndCapacitiesFundThePaymentStudy) {
   folder_.write("g.json", R"({"nodes": [], "edges": [{"node1_pub": "a", "node2_pub": "b", "capacity": "500"},
     {"node1_pub": "b", "node2_pub": "a", "capacity": 70, "node1_policy": {"disabled": true}, "node2_policy": null}]})");
   const std::string topology = R"("topology": {"type": "lnd", "file": "g.json", "capacities": true}})";
-  const Experiment study = read_experiment(folder_.write("e.json", R"({"study": "hypergraph", )" + topology));
-  EXPECT_EQ(parse_experiment(study.document, "counterexample").document.at("parameters").at("channels"),
+  const Experiment study =
+      experiment::read_experiment(folder_.write("e.json", R"({"study": "hypergraph", )" + topology));
+  EXPECT_EQ(experiment::parse_experiment(study.document, "counterexample").document.at("parameters").at("channels"),
             nlohmann::json::parse(R"([{"a": 0, "b": 1, "capacity": 500},
               {"a": 1, "b": 0, "capacity": 70, "a_disabled": true, "b_disabled": true}])"));
   const Finished other = run({"simulate", folder_.write("p.json", R"({"protocol": "gossip", "t": 0, )" + topology)});

@@ -19,14 +19,14 @@ class NodeVerb : public VerbFixture {
   // Of two Raft servers, the first here, the second nowhere.
   void write_cluster(const std::string& own_address) {
     nlohmann::json cluster{{"cluster", "test"}, {"protocol", "raft"}, {"parameters", {{"t", 0}, {"clients", 0}}}};
-    for (const std::string& address : {own_address, tcp::to_text(loopback_addresses(1).front())}) {
+    for (const std::string& address : {own_address, tcp::to_text(deploy::loopback_addresses(1).front())}) {
       const tcp::Identity identity = tcp::Identity::generate();
       const std::string key = std::to_string(cluster["nodes"].size()) + ".key";
       std::filesystem::remove(path(key));
       identity.save(path(key));
       cluster["nodes"].push_back({{"address", address}, {"public_key", tcp::to_text(identity.public_key())}});
     }
-    write_text(path("cluster.json"), cluster.dump());
+    experiment::write_text(path("cluster.json"), cluster.dump());
   }
   Finished run_node(const std::string& key, const Words& more, const std::string& seconds = "1") const {
     Words given{"node", "--cluster", path("cluster.json"), "--id", "0", "--key", path(key), "--seconds", seconds};
@@ -70,7 +70,7 @@ TEST_F(NodeVerb, NamesPlacesOfTheClusterFile) {
     write_cluster("127.0.0.1:17019");
     nlohmann::json cluster = nlohmann::json::parse(read_text(path("cluster.json")));
     cluster["parameters"]["t"] = t;
-    write_text(path("cluster.json"), cluster.dump());
+    experiment::write_text(path("cluster.json"), cluster.dump());
   };
   changed("1");
   expect_refusal("0.key", "cluster.json: /parameters/t: expected");
@@ -80,7 +80,7 @@ TEST_F(NodeVerb, NamesPlacesOfTheClusterFile) {
 
 // Whoever forgot its votes may vote twice.
 TEST_F(NodeVerb, DoesNotStartWhereOnlyItsLogIsGone) {
-  write_cluster(tcp::to_text(loopback_addresses(1).front()));
+  write_cluster(tcp::to_text(deploy::loopback_addresses(1).front()));
   EXPECT_NE(run_node("0.key", {}).err.find("warning node 0 empty_log do="), std::string::npos);
   std::filesystem::remove_all(path("out/data-0"));
   expect_refusal("0.key", "expected the log of a process that ran before and left node-0.trace.jsonl");
@@ -89,10 +89,10 @@ TEST_F(NodeVerb, DoesNotStartWhereOnlyItsLogIsGone) {
 
 // A peer that cannot be reached is no reason to end: it is counted, and told. So is what only `up` can carry out.
 TEST_F(NodeVerb, LogsWhatHappensAsJsonLines) {
-  write_cluster(tcp::to_text(loopback_addresses(1).front()));
+  write_cluster(tcp::to_text(deploy::loopback_addresses(1).front()));
   nlohmann::json cluster = nlohmann::json::parse(read_text(path("cluster.json")));
   cluster["faults"]["pauses"] = nlohmann::json::parse(R"([{"process": 1, "from_tick": 1, "until_tick": 2}])");
-  write_text(path("cluster.json"), cluster.dump());
+  experiment::write_text(path("cluster.json"), cluster.dump());
   const Finished finished = run_node("0.key", {"--log-level", "info", "--log-format", "json", "--quiet"}, "3");
   EXPECT_EQ(finished.status, 0) << finished.err;
   std::istringstream lines(finished.err);

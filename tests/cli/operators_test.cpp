@@ -36,7 +36,7 @@ TEST_F(Operators, TheBeginningOfARunIsJudgedWhereATraceEndsEarly) {
   EXPECT_NE(twice.err.find("both are of process 0"), std::string::npos) << twice.err;
   const std::string whole = read_text(traces[1]);
   const std::size_t second_step = whole.find('\n', whole.find('\n') + 1);
-  write_text(traces[1], whole.substr(0, second_step + 20));
+  experiment::write_text(traces[1], whole.substr(0, second_step + 20));
   Words conform{"conform"};
   conform.insert(conform.end(), traces.begin(), traces.end());
   conform.insert(conform.end(), {"--model", source_dir() + "/models/bracha.ta"});

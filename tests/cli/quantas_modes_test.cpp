@@ -21,11 +21,11 @@ class QuantasModes : public VerbFixture {
     experiment.merge_patch(json::parse(members));
     return {{"experiments", json::array({experiment})}};
   }
-  static SweepPoint read(const json& given, QuantasMode mode = QuantasMode::kAbstract) {
-    return read_quantas(given, "theirs.json", mode).front();
+  static SweepPoint read(const json& given, verbs::QuantasMode mode = verbs::QuantasMode::kAbstract) {
+    return verbs::read_quantas(given, "theirs.json", mode).front();
   }
   std::string saved(const json& given) const {
-    write_text(path("input.json"), given.dump());
+    experiment::write_text(path("input.json"), given.dump());
     return path("input.json");
   }
   json first_point(const char* verb, const json& given) const {
@@ -60,8 +60,8 @@ TEST_F(QuantasModes, AnExperimentOverridesTheRootAndHostsAreIgnored) {
   json given = document("ExamplePeer", 5, R"({"concrete": {"peersPerProcess": 2}, "logging_level": "WARN"})");
   given.merge_patch(json::parse(R"({"logging": {"level": "trace"}, "concrete": {"peersPerProcess": 4,
       "leader": {"ip": "host.invalid"}, "stopCondition": {"type": "time", "milliseconds": 250}}})"));
-  const SweepPoint point = read(given, QuantasMode::kConcrete);
-  EXPECT_EQ(process_groups(point.experiment), (std::vector<std::uint32_t>{2, 2, 1}));
+  const SweepPoint point = read(given, verbs::QuantasMode::kConcrete);
+  EXPECT_EQ(deploy::process_groups(point.experiment), (std::vector<std::uint32_t>{2, 2, 1}));
   EXPECT_EQ(point.length.seconds, 0.25);
   EXPECT_EQ(point.log_level, "warning");
   EXPECT_EQ(point.experiment.document.dump().find("host.invalid"), std::string::npos);
@@ -90,7 +90,8 @@ TEST_F(QuantasModes, PeersThatLeaveOrJoinGetTheirOwnProcess) {
   const json given = document("ChurnExamplePeer", 6, R"({"rounds": 8, "concrete": {"peersPerProcess": 6},
       "parameters": {"initiallyAbsentPeerIds": [3], "events": [{"step": 5, "action": "join", "peerId": 2},
       {"step": 2, "action": "leave", "peerId": 2}, {"step": 6, "action": "join", "peerId": 3}]}})");
-  EXPECT_EQ(process_groups(read(given, QuantasMode::kConcrete).experiment), (std::vector<std::uint32_t>{2, 1, 1, 2}));
+  EXPECT_EQ(deploy::process_groups(read(given, verbs::QuantasMode::kConcrete).experiment),
+            (std::vector<std::uint32_t>{2, 1, 1, 2}));
   // Four peers greet five others in eight rounds, peer 2 in five rounds and peer 3 in two.
   EXPECT_EQ(first_point("simulate", given).at("quantas").at("finalMessageCount"), (4 * 8 + 5 + 2) * 5);
 }
@@ -158,9 +159,9 @@ using SshCommands = QuantasModes;
 
 TEST_F(SshCommands, HostsAreNamesOrAddresses) {
   for (const char* host : {"localhost", "node-1.example.", "db_2", "127.0.0.1", "::1", "::1%lo"})
-    EXPECT_TRUE(is_host_name(host)) << host;
+    EXPECT_TRUE(cluster::is_host_name(host)) << host;
   for (const char* host : {"", "a;b", "-v", "$(a)", "`a`", "a'b", "a..b", ".", "me@a", "a*", "::1;a", "::1%$a", "a:b"})
-    EXPECT_FALSE(is_host_name(host)) << host;
+    EXPECT_FALSE(cluster::is_host_name(host)) << host;
 }
 
 TEST_F(SshCommands, RefusesABadHostAndQuotesPaths) {

@@ -23,11 +23,11 @@ json document(const std::string& type, std::uint64_t peers, const json& paramete
 
 // The `quantas` metrics of the one point, all properties holding.
 json metrics_of(const json& theirs) {
-  std::vector<SweepPoint> points = read_quantas(theirs, "theirs.json");
-  check_points(points);
-  VerbResult result = simulate_sweep(points, 1, VerbOptions{});
-  EXPECT_EQ(exit_status(result), kExitHolds);
-  add_quantas_metrics(points, result);
+  std::vector<SweepPoint> points = verbs::read_quantas(theirs, "theirs.json");
+  verbs::check_points(points);
+  VerbResult result = verbs::simulate_sweep(points, 1, VerbOptions{});
+  EXPECT_EQ(experiment::exit_status(result), experiment::kExitHolds);
+  verbs::add_quantas_metrics(points, result);
   return result.points.at(0).at("quantas");
 }
 
@@ -93,7 +93,8 @@ TEST(QuantasPeers, ExamplesGreetTheirNeighboursInEveryRound) {
 TEST(QuantasPeers, SomeMineAndOthersDoNot) {
   const json parameters{
       {"mineRate", 2}, {"mineScaler", 4}, {"miner_count", 2}, {"parasiteLead", 3}, {"parasiteFault", {{"count", 1}}}};
-  const Experiment experiment = read_quantas(document("BitcoinPeer", 4, parameters), "theirs.json").front().experiment;
+  const Experiment experiment =
+      verbs::read_quantas(document("BitcoinPeer", 4, parameters), "theirs.json").front().experiment;
   const json& shares = experiment.document.at("parameters").at("shares");
   EXPECT_GT(shares.at(1), 0);
   EXPECT_EQ(shares.at(2), 0);
@@ -120,7 +121,7 @@ TEST(QuantasPeers, AnyPeersMayBeParasites) {
 
 TEST(QuantasPeers, NestedParametersThatNobodyReadsAreToldToo) {
   const json theirs = document("BitcoinPeer", 4, {{"parasiteFault", {{"count", 1}, {"patience", 3}}}});
-  const std::vector<std::string> notes = read_quantas(theirs, "theirs.json").front().notes;
+  const std::vector<std::string> notes = verbs::read_quantas(theirs, "theirs.json").front().notes;
   ASSERT_EQ(notes.size(), 1U);
   EXPECT_NE(notes[0].find("/parameters/parasiteFault/patience: "), std::string::npos) << notes[0];
 }
@@ -136,15 +137,15 @@ TEST(QuantasPeers, ForksOfAnyDepthEndNoTest) {
 TEST(QuantasPeers, NamesMayBePaths) {
   json theirs = document("AltBitPeer", 2, {{"timeOutRate", 2}});
   theirs["experiments"][0]["topology"]["initialPeerType"] = "AltBitPeer/AltBitPeer.cpp";
-  EXPECT_EQ(read_quantas(theirs, "theirs.json").front().experiment.protocol, "alternating_bit");
+  EXPECT_EQ(verbs::read_quantas(theirs, "theirs.json").front().experiment.protocol, "alternating_bit");
   theirs["experiments"][0]["topology"].erase("initialPeerType");
-  EXPECT_EQ(read_quantas(theirs, "theirs.json").front().experiment.protocol, "alternating_bit");
+  EXPECT_EQ(verbs::read_quantas(theirs, "theirs.json").front().experiment.protocol, "alternating_bit");
 }
 
 TEST(QuantasPeers, WhatMakesNoSenseIsRefused) {
-  EXPECT_THROW(read_quantas(document("AltBitPeer", 3, {}), "theirs.json"), InputError);
-  EXPECT_THROW(read_quantas(document("AltBitPeer", 2, {{"timeOutRate", "2"}}), "theirs.json"), InputError);
-  EXPECT_THROW(read_quantas(document("BitcoinPeer", 2, {{"parasiteFault", 2}}), "theirs.json"), InputError);
+  EXPECT_THROW(verbs::read_quantas(document("AltBitPeer", 3, {}), "theirs.json"), InputError);
+  EXPECT_THROW(verbs::read_quantas(document("AltBitPeer", 2, {{"timeOutRate", "2"}}), "theirs.json"), InputError);
+  EXPECT_THROW(verbs::read_quantas(document("BitcoinPeer", 2, {{"parasiteFault", 2}}), "theirs.json"), InputError);
 }
 
 }  // namespace

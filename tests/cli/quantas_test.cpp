@@ -46,9 +46,9 @@ json pbft_document(int liars) {
 }
 
 SweepPoint read_point(const json& document) {
-  std::vector<SweepPoint> points = read_quantas(document, "theirs.json");
+  std::vector<SweepPoint> points = verbs::read_quantas(document, "theirs.json");
   EXPECT_EQ(points.size(), 1U);
-  check_points(points);
+  verbs::check_points(points);
   return points.front();
 }
 
@@ -58,18 +58,18 @@ Experiment read_one(const json& document) {
 
 // The `quantas` metrics of the one point, all properties holding.
 json quantas_metrics_of(const json& document) {
-  const std::vector<SweepPoint> points = read_quantas(document, "theirs.json");
-  VerbResult result = simulate_sweep(points, 1, VerbOptions{});
-  EXPECT_EQ(exit_status(result), kExitHolds);
-  add_quantas_metrics(points, result);
+  const std::vector<SweepPoint> points = verbs::read_quantas(document, "theirs.json");
+  VerbResult result = verbs::simulate_sweep(points, 1, VerbOptions{});
+  EXPECT_EQ(experiment::exit_status(result), experiment::kExitHolds);
+  verbs::add_quantas_metrics(points, result);
   return result.points.at(0).at("quantas");
 }
 
 TEST(Quantas, IsToldByItsKeys) {
-  EXPECT_TRUE(is_quantas(raft_document()));
-  EXPECT_FALSE(is_quantas(json::parse(R"({"protocol": "raft", "n": 3, "t": 1})")));
-  EXPECT_FALSE(is_quantas(json::parse(R"({"protocol": "raft", "experiments": []})")));
-  EXPECT_FALSE(is_quantas(json::parse("[1]")));
+  EXPECT_TRUE(experiment::is_quantas(raft_document()));
+  EXPECT_FALSE(experiment::is_quantas(json::parse(R"({"protocol": "raft", "n": 3, "t": 1})")));
+  EXPECT_FALSE(experiment::is_quantas(json::parse(R"({"protocol": "raft", "experiments": []})")));
+  EXPECT_FALSE(experiment::is_quantas(json::parse("[1]")));
 }
 
 TEST(Quantas, KeysBecomeOurs) {
@@ -230,7 +230,7 @@ TEST(Quantas, ParametersThatNobodyReadsAreTold) {
   document["experiments"][0]["parameters"]["mode"] = {{"nested", {1, 2}}};
   document["experiments"].push_back(document["experiments"][0]);
   document["experiments"][1]["parameters"]["other"] = nullptr;
-  const std::vector<SweepPoint> points = read_quantas(document, "theirs.json");
+  const std::vector<SweepPoint> points = verbs::read_quantas(document, "theirs.json");
   ASSERT_EQ(points[0].notes.size(), 1U);
   EXPECT_EQ(points[0].notes[0].find("theirs.json: /experiments/0/parameters/mode: "), 0U) << points[0].notes[0];
   ASSERT_EQ(points[1].notes.size(), 1U) << "each once";
@@ -275,8 +275,8 @@ TEST(Quantas, WhatMakesNoSenseIsRefused) {
       document[pointer] = value;
     }
     try {
-      std::vector<SweepPoint> points = read_quantas(document, "theirs.json");
-      check_points(points);
+      std::vector<SweepPoint> points = verbs::read_quantas(document, "theirs.json");
+      verbs::check_points(points);
       ADD_FAILURE() << "accepted: " << at;
     } catch (const InputError& error) {
       EXPECT_EQ(error.file(), "theirs.json");

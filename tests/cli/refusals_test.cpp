@@ -15,7 +15,7 @@ namespace {
 class Refusals : public VerbFixture {
  protected:
   std::string file(const std::string& name, const std::string& text) const {
-    write_text(path(name), text);
+    experiment::write_text(path(name), text);
     return path(name);
   }
   std::string refusal(const Words& given) const {

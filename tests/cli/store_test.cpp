@@ -27,7 +27,7 @@ class StoreVerbs : public VerbFixture {
     return "none";
   }
   std::string file(const std::string& name, const std::string& text) const {
-    write_text(path(name), text);
+    experiment::write_text(path(name), text);
     return path(name);
   }
 };
@@ -49,7 +49,7 @@ std::string ask_http(std::uint16_t port, const std::string& head, const std::str
 }
 
 TEST_F(StoreVerbs, GatewayServesProgramsAndItsRunIsRight) {
-  const std::uint16_t port = loopback_addresses(1).front().port;
+  const std::uint16_t port = deploy::loopback_addresses(1).front().port;
   Program gateway(folder_.path(), words({"gateway", example("store.json"), "--traces", "--http",
                                          "127.0.0.1:" + std::to_string(port), "--set", "parameters/clients=2"}));
   ASSERT_TRUE(wait_until([&] { return read_text(path("stdout.txt")).find("/kv/KEY") != std::string::npos; }));
@@ -75,7 +75,7 @@ pid_t find_node(const std::string& folder, const std::string& id) {
 }
 
 TEST_F(StoreVerbs, AGatewayServesOnWithTheServersThatAreLeft) {
-  const std::uint16_t port = loopback_addresses(1).front().port;
+  const std::uint16_t port = deploy::loopback_addresses(1).front().port;
   Program gateway(folder_.path(), words({"gateway", example("store.json"), "--http",
                                          "127.0.0.1:" + std::to_string(port), "--set", "parameters/clients=2"}));
   ASSERT_TRUE(wait_until([&] { return read_text(path("stdout.txt")).find("/kv/KEY") != std::string::npos; }));
@@ -188,7 +188,7 @@ TEST(RepeatedVerdicts, TheGravestStaysInEitherOrder) {
     for (std::size_t second = 0; second < rising.size(); ++second) {
       VerbResult merged;
       merged.verdicts = {{"p", rising[first], 1, "a"}, {"q", Verdict::kHolds}, {"p", rising[second], 2, "b"}};
-      merge_repeated_verdicts(merged);
+      experiment::merge_repeated_verdicts(merged);
       ASSERT_EQ(merged.verdicts.size(), 2U);
       EXPECT_EQ(merged.verdicts[0].verdict, rising[std::max(first, second)]);
       EXPECT_EQ(merged.verdicts[0].note, first == second ? "a; b" : first > second ? "a" : "b");
@@ -246,7 +246,7 @@ TEST_F(StoreVerbs, AValueThatNobodyWroteIsAViolation) {
 
 // Servers of a gateway that uses one client; the others are for `load`, again and again.
 TEST_F(StoreVerbs, ARunningStoreIsJudgedWithWhatItHolds) {
-  const std::string lines = "127.0.0.1:" + std::to_string(loopback_addresses(1).front().port);
+  const std::string lines = "127.0.0.1:" + std::to_string(deploy::loopback_addresses(1).front().port);
   std::filesystem::create_directory(path("servers"));
   const Program gateway(folder_.path() / "servers",
                         {"gateway", example("store.json"), "--id", "10", "--lines", lines, "--out", path("servers")});

@@ -16,7 +16,7 @@ namespace {
 class StudyVerbs : public VerbFixture {
  protected:
   std::string experiment(const std::string& members) const {
-    write_text(path("study.json"), "{\"study\": \"two_colouring\", \"n\": 1000" + members + "}");
+    experiment::write_text(path("study.json"), "{\"study\": \"two_colouring\", \"n\": 1000" + members + "}");
     return path("study.json");
   }
   static inline const std::string kSmall =
@@ -76,19 +76,21 @@ TEST(Studies, ClaimNothingWhenStoppedAtOnce) {
   VerbOptions options;
   options.stop = &stop;
   for (const auto& file : std::filesystem::directory_iterator(source_dir() + "/examples/papers")) {
-    const Experiment experiment = read_sweep(file.path(), {}).front().experiment;
+    const Experiment experiment = verbs::read_sweep(file.path(), {}).front().experiment;
     if (!experiment.is_study) continue;
-    for (const StudyVerb verb : {StudyVerb::kExplore, StudyVerb::kSimulate, StudyVerb::kAttack}) {
-      if (answer_of(find_study(experiment), verb) == nullptr) continue;
-      const VerbResult found = run_study(experiment, verb, options);
+    for (const targets::StudyVerb verb :
+         {targets::StudyVerb::kExplore, targets::StudyVerb::kSimulate, targets::StudyVerb::kAttack}) {
+      if (targets::answer_of(modules::find_study(experiment), verb) == nullptr) continue;
+      const VerbResult found = targets::run_study(experiment, verb, options);
       for (const PropertyVerdict& verdict : found.verdicts) {
         const bool is_cut = verdict.note == "stopped" || verdict.note.starts_with("cut short: ");
         EXPECT_TRUE((verdict.verdict == Verdict::kUnknown && is_cut) || formulas.contains(verdict.property))
-            << experiment.protocol << ", " << to_string(verb) << ": " << verdict.property << " " << verdict.note;
+            << experiment.protocol << ", " << targets::to_string(verb) << ": " << verdict.property << " "
+            << verdict.note;
       }
-      EXPECT_TRUE(found.tables.empty()) << experiment.protocol << ", " << to_string(verb);
-      for (const KeptFile& kept : found.files)
-        EXPECT_FALSE(kept.name.ends_with(kStudyCaseSuffix)) << experiment.protocol << ", " << kept.name;
+      EXPECT_TRUE(found.tables.empty()) << experiment.protocol << ", " << targets::to_string(verb);
+      for (const experiment::KeptFile& kept : found.files)
+        EXPECT_FALSE(kept.name.ends_with(targets::kStudyCaseSuffix)) << experiment.protocol << ", " << kept.name;
     }
   }
 }
@@ -107,7 +109,7 @@ TEST_F(StudyVerbs, RefusesWhatMakesNoSense) {
   told(R"(, "parameters": {"symbols": [2, -3]})", "/parameters/symbols/1");
   told(R"(, "parameters": {"symbols": {"sweep": [2, 3]}})", "/parameters/symbols");
   told(R"(, "properties": ["agreement"])", "/properties/0");
-  write_text(path("unknown.json"), R"({"study": "colours"})");
+  experiment::write_text(path("unknown.json"), R"({"study": "colours"})");
   EXPECT_NE(refusal({"explore", path("unknown.json")}).find("/study: expected one of "), std::string::npos);
 }
 
@@ -116,14 +118,14 @@ TEST_F(StudyVerbs, VerbsThatDoNotApplySaySo) {
   EXPECT_NE(refusal({"attack", file}).find("two_colouring has no answer for attack, only for explore, simulate"),
             std::string::npos);
   EXPECT_NE(refusal({"up", file}).find("/study: expected a protocol"), std::string::npos);
-  write_text(path("sweep.json"), R"({"study": "two_colouring", "n": {"sweep": [10, 20]}})");
+  experiment::write_text(path("sweep.json"), R"({"study": "two_colouring", "n": {"sweep": [10, 20]}})");
   EXPECT_NE(refusal({"simulate", path("sweep.json")}).find("expected one value; studies are not swept"),
             std::string::npos);
 }
 
 // A rule that is too weak: the case is told, carried out again from its file alone, and drawn.
 TEST_F(StudyVerbs, ViolationsLeaveACaseThatReplays) {
-  write_text(path("weak.json"), R"({"study": "refix", "n": 8, "parameters": {"schemes": "two_labels",
+  experiment::write_text(path("weak.json"), R"({"study": "refix", "n": 8, "parameters": {"schemes": "two_labels",
       "levels": "distance", "top_level": 12, "minimality_nodes": 0}})");
   const Finished finished = run({"explore", path("weak.json")});
   EXPECT_EQ(finished.status, 1) << finished.err;
@@ -141,7 +143,7 @@ TEST_F(StudyVerbs, ViolationsLeaveACaseThatReplays) {
 
 TEST_F(StudyVerbs, CasesThatAreNoneAreRefused) {
   const auto told = [&](const std::string& text, const std::string& place) {
-    write_text(path("case.study.json"), text);
+    experiment::write_text(path("case.study.json"), text);
     const std::string said = refusal({"replay", path("case.study.json")});
     EXPECT_NE(said.find("case.study.json: " + place), std::string::npos) << said;
   };
@@ -175,10 +177,10 @@ TEST(StudyParameters, GoThereAndBack) {
     "edges": [{"from": 1, "weight": -2}, {"from": 2, "weight": 5}], "words": [[0, 1], []],
     "colour": "green", "share": 0.25, "name": "y", "fast": true})");
   Known known;
-  read_parameters(Place(given, "f.json"), known);
+  experiment::read_parameters(Place(given, "f.json"), known);
   EXPECT_EQ(known.edges.at(0).weight, -2);
   EXPECT_EQ(known.colour, Colour::green);
-  EXPECT_EQ(write_parameters(known), given);
+  EXPECT_EQ(experiment::write_parameters(known), given);
 }
 
 TEST(StudyParameters, MembersAreNamedInErrors) {
@@ -186,7 +188,7 @@ TEST(StudyParameters, MembersAreNamedInErrors) {
     const nlohmann::json given = nlohmann::json::parse(text);
     try {
       Known known;
-      read_parameters(Place(given, "f.json", "/parameters"), known);
+      experiment::read_parameters(Place(given, "f.json", "/parameters"), known);
     } catch (const InputError& error) {
       return error.place();
     }

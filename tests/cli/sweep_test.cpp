@@ -31,23 +31,23 @@ json swept_document() {
 }
 
 VerbResult simulate(const json& document, unsigned threads) {
-  std::vector<SweepPoint> points = parse_sweep(document, "experiment.json");
-  check_points(points);
+  std::vector<SweepPoint> points = verbs::parse_sweep(document, "experiment.json");
+  verbs::check_points(points);
   VerbOptions options;
   options.threads = threads;
-  return simulate_sweep(points, 5, options);
+  return verbs::simulate_sweep(points, 5, options);
 }
 
 TEST(Sweep, PointsAreTheProductInOrder) {
-  std::vector<SweepPoint> points = parse_sweep(swept_document(), "experiment.json");
+  std::vector<SweepPoint> points = verbs::parse_sweep(swept_document(), "experiment.json");
   ASSERT_EQ(points.size(), 6U);
   EXPECT_EQ(points[0].label(), "n = 4, network/loss = 0");
   EXPECT_EQ(points[1].label(), "n = 4, network/loss = 0.2");
   EXPECT_EQ(points[5].label(), "n = 10, network/loss = 0.2");
   EXPECT_EQ(points[5].experiment.n, 10U);
   EXPECT_DOUBLE_EQ(points[5].experiment.network.loss, 0.2);
-  EXPECT_EQ(parse_sweep(small_document(), "experiment.json").size(), 1U);
-  EXPECT_TRUE(parse_sweep(small_document(), "experiment.json")[0].at.empty());
+  EXPECT_EQ(verbs::parse_sweep(small_document(), "experiment.json").size(), 1U);
+  EXPECT_TRUE(verbs::parse_sweep(small_document(), "experiment.json")[0].at.empty());
 }
 
 TEST(Sweep, WholeSectionsAndElementsOfListsAreSwept) {
@@ -55,7 +55,7 @@ TEST(Sweep, WholeSectionsAndElementsOfListsAreSwept) {
   document["network"]["latency"] = {
       {"sweep", {{{"type", "constant"}, {"ticks", 3}}, {{"type", "poisson"}, {"mean", 3}}}}};
   document["faults"]["byzantine"][0]["process"] = {{"sweep", {0, 1, 2}}};
-  std::vector<SweepPoint> points = parse_sweep(document, "experiment.json");
+  std::vector<SweepPoint> points = verbs::parse_sweep(document, "experiment.json");
   ASSERT_EQ(points.size(), 6U);
   EXPECT_EQ(points[1].at[0].first, "faults/byzantine/0/process");
   EXPECT_EQ(points[5].experiment.faults.byzantine[0].process, ProcessId{2});
@@ -67,7 +67,7 @@ TEST(Sweep, ValuesHaveNamesAndGoTogether) {
   document["t"] = {{"sweep", {1, 2}}, {"with", "size"}};
   document["parameters"]["value"] = {{"sweep", {nullptr, 9}}, {"with", "size"}};
   document["network"] = {{"sweep", {json::object(), {{"loss", 0.5}}}}, {"as", {"good", "bad"}}};
-  std::vector<SweepPoint> points = parse_sweep(document, "experiment.json");
+  std::vector<SweepPoint> points = verbs::parse_sweep(document, "experiment.json");
   ASSERT_EQ(points.size(), 4U);
   EXPECT_EQ(points[0].label(), "n = 4, network = \"good\"");
   EXPECT_FALSE(points[0].experiment.document.at("parameters").contains("value"));
@@ -80,13 +80,13 @@ TEST(Sweep, ValuesHaveNamesAndGoTogether) {
 // A point is its experiment with --set, whatever the number of threads.
 TEST(Sweep, EveryPointIsItsExperimentAlone) {
   const VerbResult all = simulate(swept_document(), 1);
-  std::vector<SweepPoint> points = parse_sweep(swept_document(), "experiment.json");
+  std::vector<SweepPoint> points = verbs::parse_sweep(swept_document(), "experiment.json");
   for (std::size_t index = 0; index < points.size(); ++index) {
     VerbOptions options;
     options.seed = 5;
-    const VerbResult alone = find_protocol(points[index].experiment).simulate(points[index].experiment, options);
+    const VerbResult alone = verbs::find_protocol(points[index].experiment).simulate(points[index].experiment, options);
     EXPECT_EQ(all.points[index].at("trace_hash"), alone.facts.at("trace_hash")) << points[index].label();
-    EXPECT_EQ(all.points[index].at("intervals"), findings_to_json(alone).at("intervals"));
+    EXPECT_EQ(all.points[index].at("intervals"), experiment::findings_to_json(alone).at("intervals"));
   }
 }
 
@@ -135,7 +135,7 @@ TEST(Sweep, PointsTellWhatAPayloadCosts) {
 }
 
 TEST(Sweep, TableHasARowAPoint) {
-  std::istringstream table(to_csv(simulate(swept_document(), 2)));
+  std::istringstream table(verbs::to_csv(simulate(swept_document(), 2)));
   std::vector<std::string> lines;
   for (std::string line; std::getline(table, line);) lines.push_back(line);
   ASSERT_EQ(lines.size(), 7U);
@@ -151,7 +151,7 @@ TEST(Sweep, TableHasEveryNumberThatChangesOnce) {
   document["n"] = {{"sweep", {4, 7}}, {"with", "size"}};
   document["t"] = {{"sweep", {1, 2}}, {"with", "size"}};
   document["runs"] = {{"sweep", {2, 3}}};
-  std::istringstream table(to_csv(simulate(document, 1)));
+  std::istringstream table(verbs::to_csv(simulate(document, 1)));
   std::string line;
   std::getline(table, line);
   EXPECT_TRUE(line.starts_with("n,runs,t,seed,agreement,")) << line;
@@ -160,20 +160,20 @@ TEST(Sweep, TableHasEveryNumberThatChangesOnce) {
 }
 
 TEST(Sweep, PointsThatNeverRanHaveNoFigures) {
-  std::vector<SweepPoint> points = parse_sweep(swept_document(), "experiment.json");
-  check_points(points);
+  std::vector<SweepPoint> points = verbs::parse_sweep(swept_document(), "experiment.json");
+  verbs::check_points(points);
   const std::atomic<bool> stop{true};
   VerbOptions options;
   options.stop = &stop;
-  const VerbResult result = simulate_sweep(points, 5, options);
+  const VerbResult result = verbs::simulate_sweep(points, 5, options);
   for (const json& point : result.points) EXPECT_FALSE(point.contains("intervals")) << point;
   for (const PropertyVerdict& verdict : result.verdicts) EXPECT_EQ(verdict.verdict, Verdict::kUnknown);
 }
 
 // What a run does on average is of whole runs: one that was stopped early did less.
 TEST(Intervals, LeaveOutRunsThatWereCutShort) {
-  const Experiment experiment = parse_experiment(small_document(), "experiment.json");
-  RunTally tally(experiment, {});
+  const Experiment experiment = experiment::parse_experiment(small_document(), "experiment.json");
+  verbs::RunTally tally(experiment, {});
   sim::RunResult run;
   run.ending = sim::Ending::kQuiet;
   run.counters.ticks = 40;
@@ -187,7 +187,7 @@ TEST(Intervals, LeaveOutRunsThatWereCutShort) {
 }
 
 TEST(Sweep, PlotsEveryMetricAgainstWhatWasSwept) {
-  const json result = to_json(simulate(swept_document(), 2));
+  const json result = experiment::to_json(simulate(swept_document(), 2));
   const std::string html = sweep_section(result);
   for (const char* piece :
        {"<title>rounds against n</title>", "<title>messages against n</title>", "network/loss = 0.2"})
@@ -201,16 +201,16 @@ TEST(Sweep, PlotsEveryMetricAgainstWhatWasSwept) {
 TEST(Intervals, AreStudents) {
   const std::pair<int, double> quantiles[] = {{2, 12.706}, {5, 2.776}, {10, 2.262}, {100, 1.984}};
   for (const auto& [count, quantile] : quantiles) {
-    Moments moments;
+    verbs::Moments moments;
     double squares = 0;
     for (int index = 0; index < count; ++index) moments.add(index);
     for (int index = 0; index < count; ++index) squares += std::pow(index - (count - 1) / 2.0, 2);
-    const Interval interval = moments.interval();
+    const experiment::Interval interval = moments.interval();
     EXPECT_DOUBLE_EQ(interval.mean, (count - 1) / 2.0);
     EXPECT_NEAR(interval.deviation, std::sqrt(squares / (count - 1)), 1e-9);
     EXPECT_NEAR(interval.half_width, quantile * interval.deviation / std::sqrt(count), 1e-3 * interval.half_width);
   }
-  Moments one;
+  verbs::Moments one;
   one.add(3);
   EXPECT_EQ(one.interval().half_width, 0);
 }
@@ -221,9 +221,9 @@ TEST(Intervals, CoverTheMeanAsOftenAsTheySay) {
   Rng rng(17);
   int covered = 0;
   for (int sample = 0; sample < 2000; ++sample) {
-    Moments moments;
+    verbs::Moments moments;
     for (int draw = 0; draw < 20; ++draw) moments.add(rng.unit());
-    const Interval interval = moments.interval();
+    const experiment::Interval interval = moments.interval();
     covered += std::abs(interval.mean - 0.5) <= interval.half_width ? 1 : 0;
   }
   EXPECT_NEAR(covered / 2000.0, 0.95, 0.02);
@@ -233,24 +233,25 @@ TEST(Precision, StopsWhenTheMeanIsKnown) {
   json document = small_document();
   document["runs"] = 100'000;
   document["precision"] = {{"metric", "rounds"}, {"relative", 0.05}, {"least_runs", 12}};
-  const Experiment experiment = parse_experiment(document, "experiment.json");
+  const Experiment experiment = experiment::parse_experiment(document, "experiment.json");
   VerbOptions options;
-  const VerbResult one = find_protocol(experiment).simulate(experiment, options);
-  const Interval& rounds = one.intervals.at("rounds");
+  const VerbResult one = verbs::find_protocol(experiment).simulate(experiment, options);
+  const experiment::Interval& rounds = one.intervals.at("rounds");
   EXPECT_GE(rounds.runs, 12U);
   EXPECT_LT(rounds.runs, 10'000U);
   EXPECT_LE(rounds.half_width, 0.05 * rounds.mean);
-  EXPECT_EQ(exit_status(one), kExitHolds);  // fewer runs than asked for, but all that were needed
+  EXPECT_EQ(experiment::exit_status(one),
+            experiment::kExitHolds);  // fewer runs than asked for, but all that were needed
   options.threads = 8;
-  EXPECT_EQ(find_protocol(experiment).simulate(experiment, options).facts, one.facts);
+  EXPECT_EQ(verbs::find_protocol(experiment).simulate(experiment, options).facts, one.facts);
 }
 
 // What is refused, where, and why.
 TEST(Sweep, UnusableOnesAreRefused) {
   const auto refused = [](json document, const std::string& place, const std::string& expectation) {
     try {
-      std::vector<SweepPoint> points = parse_sweep(document, "experiment.json");
-      check_points(points);
+      std::vector<SweepPoint> points = verbs::parse_sweep(document, "experiment.json");
+      verbs::check_points(points);
       ADD_FAILURE() << "accepted: " << document.dump();
     } catch (const InputError& error) {
       EXPECT_EQ(error.file(), "experiment.json");
@@ -334,15 +335,16 @@ TEST(Sweep, ASimulationTakesThePlaceOfEarlierOnes) {
 
 // Refused with an estimate, before anything is begun.
 TEST(Memory, TooLargeAnExperimentIsRefused) {
-  if (memory_bytes() == 0 || memory_bytes() > std::uint64_t{200} << 30) GTEST_SKIP() << "this machine has room for it";
+  if (experiment::memory_bytes() == 0 || experiment::memory_bytes() > std::uint64_t{200} << 30)
+    GTEST_SKIP() << "this machine has room for it";
   json document = small_document();
   document["faults"] = json::object();
   document["n"] = 1'000'000;
   document["t"] = 333'333;
-  std::vector<SweepPoint> points = parse_sweep(document, "experiment.json");
-  check_points(points);
+  std::vector<SweepPoint> points = verbs::parse_sweep(document, "experiment.json");
+  verbs::check_points(points);
   try {
-    threads_within_memory(points, 2);
+    verbs::threads_within_memory(points, 2);
     ADD_FAILURE() << "accepted";
   } catch (const InputError& error) {
     EXPECT_EQ(error.place(), "/n");
@@ -350,13 +352,13 @@ TEST(Memory, TooLargeAnExperimentIsRefused) {
   }
   document["n"] = 1000;
   document["t"] = 333;
-  EXPECT_EQ(threads_within_memory(parse_sweep(document, "experiment.json"), 2), 2U);
+  EXPECT_EQ(verbs::threads_within_memory(verbs::parse_sweep(document, "experiment.json"), 2), 2U);
 }
 
 // Nobody can foresee what is in flight.
 TEST(Memory, ARunThatFillsItEndsTheProgramWithALine) {
   if (kIsSanitized) GTEST_SKIP() << "a sanitizer cannot run within the limit";
-  if (memory_bytes() == 0) GTEST_SKIP() << "this machine does not say what it has";
+  if (experiment::memory_bytes() == 0) GTEST_SKIP() << "this machine does not say what it has";
   json document = small_document();
   document["faults"] = json::object();
   document["n"] = 5000;
@@ -365,10 +367,10 @@ TEST(Memory, ARunThatFillsItEndsTheProgramWithALine) {
   const auto run = [&] {
     const rlimit little{rlim_t{128} << 20, RLIM_INFINITY};
     setrlimit(RLIMIT_DATA, &little);
-    end_when_memory_is_full();
-    simulate_sweep(parse_sweep(document, "experiment.json"), 1, {});
+    experiment::end_when_memory_is_full();
+    verbs::simulate_sweep(verbs::parse_sweep(document, "experiment.json"), 1, {});
   };
-  EXPECT_EXIT(run(), ::testing::ExitedWithCode(kExitUndecided), "parley: out of memory");
+  EXPECT_EXIT(run(), ::testing::ExitedWithCode(experiment::kExitUndecided), "parley: out of memory");
 }
 
 }  // namespace

@@ -19,7 +19,7 @@ class ForcedStop : public VerbFixture {
     command.quiet = true;
     std::stop_source stop;
     Console console(command);
-    StopGuard guard(command, console, "tour", "all", stop.get_token());
+    targets::StopGuard guard(command, console, "tour", "all", stop.get_token());
     guard.update([&](VerbResult& partial) { partial.verdicts.push_back({.property = "first", .verdict = found}); });
     stop.request_stop();
     std::promise<void> never;

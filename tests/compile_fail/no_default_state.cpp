@@ -6,4 +6,4 @@ struct Bad {
   explicit Bad(int) {}
 };
 
-static_assert(parley::cli::has_required_members<snippet::Protocol<Bad, bool>>());
+static_assert(parley::modules::has_required_members<snippet::Protocol<Bad, bool>>());

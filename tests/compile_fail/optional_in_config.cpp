@@ -2,4 +2,4 @@
 #include "experiment/readers/parameter_type.hpp"
 #include "tests/compile_fail/protocol.hpp"
 
-template struct parley::cli::ParameterDescription<std::optional<int>>;
+template struct parley::experiment::ParameterDescription<std::optional<int>>;

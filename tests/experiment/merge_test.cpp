@@ -14,27 +14,27 @@ PropertyVerdict holding(Strength strength) {
 }
 
 // In either order.
-void expect_merged(const PropertyVerdict& one, const PropertyVerdict& other, MergedParts parts, Verdict verdict,
-                   std::optional<Strength> strength) {
+void expect_merged(const PropertyVerdict& one, const PropertyVerdict& other, experiment::MergedParts parts,
+                   Verdict verdict, std::optional<Strength> strength) {
   for (const bool is_swapped : {false, true}) {
     VerbResult all;
-    merge_verdict(is_swapped ? other : one, parts, all);
-    EXPECT_EQ(merge_verdict(is_swapped ? one : other, parts, all).verdict, verdict);
-    EXPECT_EQ(strength_of(all), strength);
+    experiment::merge_verdict(is_swapped ? other : one, parts, all);
+    EXPECT_EQ(experiment::merge_verdict(is_swapped ? one : other, parts, all).verdict, verdict);
+    EXPECT_EQ(experiment::strength_of(all), strength);
   }
 }
 
 TEST(MergedResults, APassIsAsStrongAsItsWeakestPart) {
-  for (const MergedParts parts : {MergedParts::kClaims, MergedParts::kSamples})
+  for (const experiment::MergedParts parts : {experiment::MergedParts::kClaims, experiment::MergedParts::kSamples})
     expect_merged(holding(Strength::kProved), holding(Strength::kBounded), parts, Verdict::kHolds, Strength::kBounded);
 }
 
 TEST(MergedResults, OnlyASampleMayLeaveAPropertyUntested) {
-  const PropertyVerdict untested = unknown_verdict("p", VerdictReason::kNeverTested, "");
+  const PropertyVerdict untested = experiment::unknown_verdict("p", experiment::VerdictReason::kNeverTested, "");
   const PropertyVerdict holds = holding(Strength::kSampled);
-  expect_merged(holds, untested, MergedParts::kSamples, Verdict::kHolds, Strength::kSampled);
-  expect_merged(holds, untested, MergedParts::kClaims, Verdict::kUnknown, {});
-  expect_merged(holds, {"p", Verdict::kUnknown}, MergedParts::kSamples, Verdict::kUnknown, {});
+  expect_merged(holds, untested, experiment::MergedParts::kSamples, Verdict::kHolds, Strength::kSampled);
+  expect_merged(holds, untested, experiment::MergedParts::kClaims, Verdict::kUnknown, {});
+  expect_merged(holds, {"p", Verdict::kUnknown}, experiment::MergedParts::kSamples, Verdict::kUnknown, {});
 }
 
 TEST(MergedResults, AFaultOfSomePointsIsNeitherOffNorSimplyOn) {
@@ -43,10 +43,11 @@ TEST(MergedResults, AFaultOfSomePointsIsNeitherOffNorSimplyOn) {
     world::Scope scope{{{"delays", "delays"}}, {{"crashes", "crashes"}}, {}};
     scope.fault("loss", has_loss, "loss", "loss");
     VerbResult point;
-    add_scope(scope, point);
-    merge_verdicts(point, "", all);
+    experiment::add_scope(scope, point);
+    experiment::merge_verdicts(point, "", all);
   }
-  EXPECT_EQ(scope_lines(all), (std::vector<std::string>{"faults on: delays; loss (varies)", "faults off: crashes"}));
+  EXPECT_EQ(experiment::scope_lines(all),
+            (std::vector<std::string>{"faults on: delays; loss (varies)", "faults off: crashes"}));
 }
 
 TEST(DefaultCampaigns, NeedFiftyRunsUnlessThereAreNoMore) {
@@ -54,14 +55,14 @@ TEST(DefaultCampaigns, NeedFiftyRunsUnlessThereAreNoMore) {
     VerbResult result;
     result.verdicts = {holding(Strength::kSampled)};
     result.metrics["runs"] = runs;
-    add_scope({{}, {}, {{ending, ""}}}, result);
-    require_enough_runs(result);
-    return exit_status(result);
+    experiment::add_scope({{}, {}, {{ending, ""}}}, result);
+    experiment::require_enough_runs(result);
+    return experiment::exit_status(result);
   };
-  EXPECT_EQ(status(49, "effort"), kExitUndecided);
-  EXPECT_EQ(status(49, "cpu"), kExitUndecided);
-  EXPECT_EQ(status(50, "effort"), kExitHolds);
-  EXPECT_EQ(status(9, "budget"), kExitHolds);
+  EXPECT_EQ(status(49, "effort"), experiment::kExitUndecided);
+  EXPECT_EQ(status(49, "cpu"), experiment::kExitUndecided);
+  EXPECT_EQ(status(50, "effort"), experiment::kExitHolds);
+  EXPECT_EQ(status(9, "budget"), experiment::kExitHolds);
 }
 
 }  // namespace

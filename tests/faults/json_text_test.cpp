@@ -12,7 +12,7 @@ using nlohmann::json;
 
 std::string error_of(const std::string& text) {
   try {
-    static_cast<void>(parse_json(text, "e.json"));
+    static_cast<void>(support::parse_json(text, "e.json"));
   } catch (const InputError& error) {
     return error.what();
   }
@@ -25,7 +25,7 @@ std::string nested(int levels) {
 }
 
 TEST(JsonText, ReadsADocument) {
-  EXPECT_EQ(parse_json(R"({"a": [1, "[[[\"[", null]})", "e.json"), (json{{"a", {1, "[[[\"[", nullptr}}}));
+  EXPECT_EQ(support::parse_json(R"({"a": [1, "[[[\"[", null]})", "e.json"), (json{{"a", {1, "[[[\"[", nullptr}}}));
 }
 
 TEST(JsonText, NamesLineAndColumn) {
@@ -41,14 +41,15 @@ TEST(JsonText, RefusesWhatLaterCodeCouldTripOver) {
   EXPECT_EQ(error_of(R"({"a": {"b": 1, "c": 2, "b": 3}})"),
             "e.json: /a/b: expected each member once, found \"b\" twice in one object");
   EXPECT_EQ(error_of(R"([{"a": 1}, {"a": 2}])"), "accepted");
-  EXPECT_EQ(error_of(nested(kDeepestDocument)), "accepted");
-  EXPECT_EQ(error_of(nested(kDeepestDocument + 1)), "e.json: line 1, column 65: expected at most 64 levels of nesting");
+  EXPECT_EQ(error_of(nested(support::kDeepestDocument)), "accepted");
+  EXPECT_EQ(error_of(nested(support::kDeepestDocument + 1)),
+            "e.json: line 1, column 65: expected at most 64 levels of nesting");
   EXPECT_EQ(error_of(nested(1'000'000)), "e.json: line 1, column 65: expected at most 64 levels of nesting");
 }
 
 TEST(JsonText, WritesTextsThatAreNoUtf8) {
-  EXPECT_EQ(write_json(json{{"a", "\xff"}}), "{\"a\":\"\xef\xbf\xbd\"}");
-  EXPECT_EQ(write_json(json::array({1}), 2), "[\n  1\n]");
+  EXPECT_EQ(support::write_json(json{{"a", "\xff"}}), "{\"a\":\"\xef\xbf\xbd\"}");
+  EXPECT_EQ(support::write_json(json::array({1}), 2), "[\n  1\n]");
 }
 
 }  // namespace

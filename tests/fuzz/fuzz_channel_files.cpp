@@ -8,7 +8,7 @@ namespace {
 
 using namespace parley;
 
-void check_rows(const cli::ChannelFile& graph) {
+void check_rows(const experiment::ChannelFile& graph) {
   for (const channels::ChannelEnds& ends : graph.channels) {
     const auto again = channels::ends_of(row_of(ends));
     check(again && (*again)[0].terms == ends[0].terms && (*again)[1].terms == ends[1].terms, "a row keeps the terms");
@@ -16,16 +16,17 @@ void check_rows(const cli::ChannelFile& graph) {
   }
 }
 
-void check_graph(const cli::ChannelFile& graph) {
+void check_graph(const experiment::ChannelFile& graph) {
   check(!graph.channels.empty(), "there is a channel");
   check_rows(graph);
-  cli::ChannelFile part = cli::part_of_graph(graph, 2);
-  cli::attach_jammer(part, 0, 2);
+  experiment::ChannelFile part = experiment::part_of_graph(graph, 2);
+  experiment::attach_jammer(part, 0, 2);
   check_rows(part);
 }
 
-void check_payments(const std::vector<cli::ListedPayment>& payments) {
-  check(!payments.empty() && std::ranges::is_sorted(payments, {}, &cli::ListedPayment::tick), "they are in order");
+void check_payments(const std::vector<experiment::ListedPayment>& payments) {
+  check(!payments.empty() && std::ranges::is_sorted(payments, {}, &experiment::ListedPayment::tick),
+        "they are in order");
 }
 
 }  // namespace
@@ -60,9 +61,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       check(error.file() == "fuzz" && !error.expectation().empty(), "the error names file and expectation");
     }
   };
-  read(cli::parse_channel_json, check_graph);
-  read(cli::parse_channel_gml, check_graph);
-  read(cli::parse_cloth_edges, check_graph);
-  read(cli::parse_cloth_payments, check_payments);
+  read(experiment::parse_channel_json, check_graph);
+  read(experiment::parse_channel_gml, check_graph);
+  read(experiment::parse_cloth_edges, check_graph);
+  read(experiment::parse_cloth_payments, check_payments);
   return 0;
 }

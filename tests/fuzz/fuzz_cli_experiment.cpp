@@ -53,8 +53,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string document = std::move(parts.front());
   parts.erase(parts.begin());
   try {
-    cli::Experiment experiment = cli::parse_experiment_text(document, "fuzz", parts);
-    const cli::ProtocolEntry& entry = cli::find_protocol(experiment);
+    Experiment experiment = experiment::parse_experiment_text(document, "fuzz", parts);
+    const ProtocolEntry& entry = verbs::find_protocol(experiment);
     entry.validate(experiment);
     check(entry.processes(experiment) >= experiment.n, "an instance has at least its n processes");
     check(!experiment.document.dump().empty(), "what was accepted can be written into a trace");

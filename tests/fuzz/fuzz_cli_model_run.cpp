@@ -30,30 +30,30 @@ constexpr const char* kModel = R"(thresholdAutomaton Small {
 })";
 
 // Two processes move, and one of them stays for ever.
-cli::ModelRunFile run() {
+verbs::ModelRunFile run() {
   return {"", "small.ta", read_ta(kModel, "small.ta"), {{{4, 1}, {0}, {3, 0}}, {{0, 2}}, {{1, 1}}}};
 }
 
-cli::ModelRunFile parse(std::string_view text) {
-  return cli::parse_model_run(faults::parse_json(text, "fuzz"), "fuzz");
+verbs::ModelRunFile parse(std::string_view text) {
+  return verbs::parse_model_run(support::parse_json(text, "fuzz"), "fuzz");
 }
 
 }  // namespace
 
 std::vector<fuzz::Input> fuzz::fuzz_seeds() {
-  return {input_of(faults::write_json(cli::to_json(run())))};
+  return {input_of(support::write_json(verbs::to_json(run())))};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  std::optional<cli::ModelRunFile> read;
+  std::optional<verbs::ModelRunFile> read;
   try {
     read = parse(fuzz::text_of(data, size));
   } catch (const InputError& error) {
     check(error.file().starts_with("fuzz"), "the error names the file");
     return 0;
   }
-  const std::string written = faults::write_json(cli::to_json(*read));
-  check(faults::write_json(cli::to_json(parse(written))) == written, "a counterexample survives its file");
+  const std::string written = support::write_json(verbs::to_json(*read));
+  check(support::write_json(verbs::to_json(parse(written))) == written, "a counterexample survives its file");
   cli::Page page;
   page.model_runs.push_back(std::move(*read));
   check(!cli::to_html(page).empty(), "it has a page, drawn or not");

@@ -30,14 +30,14 @@ std::vector<fuzz::Input> fuzz::fuzz_seeds() {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   try {
-    const nlohmann::json document = cli::read_document(fuzz::text_of(data, size), "fuzz", {});
-    for (const cli::QuantasMode mode : {cli::QuantasMode::kAbstract, cli::QuantasMode::kConcrete}) {
-      const std::vector<cli::SweepPoint> points = cli::read_quantas(document, "fuzz", mode);
+    const nlohmann::json document = experiment::read_document(fuzz::text_of(data, size), "fuzz", {});
+    for (const verbs::QuantasMode mode : {verbs::QuantasMode::kAbstract, verbs::QuantasMode::kConcrete}) {
+      const std::vector<SweepPoint> points = verbs::read_quantas(document, "fuzz", mode);
       check(points.size() == document.at("experiments").size(), "no experiment is skipped");
-      for (const cli::SweepPoint& point : points) {
+      for (const SweepPoint& point : points) {
         check(point.with.size() == points.front().with.size(), "all points have the same columns");
         check(point.experiment.deploy.hosts.empty(), "peers run on this machine");
-        check(mode == cli::QuantasMode::kAbstract || point.length.seconds > 0, "a run over sockets has a length");
+        check(mode == verbs::QuantasMode::kAbstract || point.length.seconds > 0, "a run over sockets has a length");
       }
     }
   } catch (const InputError& error) {

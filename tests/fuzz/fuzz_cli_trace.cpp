@@ -29,8 +29,8 @@ using namespace parley;
 constexpr std::uint32_t kMostProcesses = 8;  // the size of an instance is the user's choice, and costs what it costs
 
 std::string text_of(const world::Trace& trace) {
-  std::string text = faults::write_json(world::header_to_json(trace)) + '\n';
-  for (const world::TraceStep& step : trace.steps) text += faults::write_json(world::step_to_json(step)) + '\n';
+  std::string text = support::write_json(world::header_to_json(trace)) + '\n';
+  for (const world::TraceStep& step : trace.steps) text += support::write_json(world::step_to_json(step)) + '\n';
   return text;
 }
 
@@ -43,7 +43,7 @@ const std::vector<ThresholdAutomaton>& models() {
   static const std::vector<ThresholdAutomaton> kModels = [] {
     std::vector<ThresholdAutomaton> read;
     for (const char* name : {"bracha", "bracha_agreement", "raft_election"})
-      read.push_back(cli::read_model_file(source_dir() + "/models/" + name + ".ta"));
+      read.push_back(verbs::read_model_file(source_dir() + "/models/" + name + ".ta"));
     return read;
   }();
   return kModels;
@@ -55,24 +55,24 @@ void draw(const world::Trace& trace) {
   page.traces.push_back({"fuzz", trace});
   if (trace.experiment.is_object()) page.results.push_back(trace.experiment);  // a folder may hold any object as result
   check(!cli::to_html(page).empty(), "a trace has a page");
-  (void)cli::to_sequence_text(trace);
+  (void)explain::to_sequence_text(trace);
 }
 
 void carry_out(const world::Trace& trace) {
-  const cli::Experiment experiment = cli::parse_experiment(trace.experiment, "fuzz");
-  const cli::ProtocolEntry& entry = cli::find_protocol(experiment);
+  const Experiment experiment = experiment::parse_experiment(trace.experiment, "fuzz");
+  const ProtocolEntry& entry = verbs::find_protocol(experiment);
   if (entry.processes(experiment) > kMostProcesses) return;
   (void)entry.replay(experiment, trace);
   const std::atomic<bool> stop{false};
   for (const ThresholdAutomaton& model : models())
     if (std::find(entry.models.begin(), entry.models.end(), model.name) != entry.models.end())
-      (void)cli::conform_trace(trace, "fuzz", model, stop);
+      (void)verbs::conform_trace(trace, "fuzz", model, stop);
 }
 
 // A short run of an experiment as the simulator records it, cut so that mutations often hit what matters.
 std::string seed_of(std::string_view experiment, std::size_t steps) {
-  const cli::Experiment read = cli::parse_experiment_text(experiment, "seed", {});
-  world::Trace trace = cli::find_protocol(read).simulate(read, {}).traces.front().trace;
+  const Experiment read = experiment::parse_experiment_text(experiment, "seed", {});
+  world::Trace trace = verbs::find_protocol(read).simulate(read, {}).traces.front().trace;
   trace.steps.resize(std::min(trace.steps.size(), steps));
   return text_of(trace);
 }

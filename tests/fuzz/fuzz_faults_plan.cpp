@@ -36,7 +36,7 @@ std::vector<fuzz::Input> fuzz::fuzz_seeds() {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   try {
-    const nlohmann::json document = faults::parse_json(fuzz::text_of(data, size), "fuzz");
+    const nlohmann::json document = support::parse_json(fuzz::text_of(data, size), "fuzz");
     const faults::FaultPlan plan = faults::read_fault_plan(document, "fuzz", "/faults", kProcesses);
     const nlohmann::json written = faults::write_fault_plan(plan);
     const faults::FaultPlan again = faults::read_fault_plan(written, "written", "", kProcesses);

@@ -19,7 +19,7 @@ bool scans(std::string_view text) {
 void compare_parsers(std::string_view text) {
   // nlohmann skips a byte order mark and stops at a zero byte; the scanner does not check encodings.
   const bool is_ascii = std::ranges::all_of(text, [](unsigned char c) { return c > 0 && c < 0x80; });
-  if (!is_ascii || faults::nests_deeper_than(text, foreign::kMaxJsonDepth)) return;
+  if (!is_ascii || support::nests_deeper_than(text, foreign::kMaxJsonDepth)) return;
   try {
     check(nlohmann::json::parse(text).is_object() == scans(text), "the scanner accepts exactly the objects");
   } catch (const nlohmann::json::parse_error& error) {

@@ -16,14 +16,14 @@ std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace parley;
   for (const auto& [name, variable] :
-       cli::hosts::parse_ansible_config(fuzz::text_of(data, size), "fuzz", [](const auto&) {}))
+       deploy::hosts::parse_ansible_config(fuzz::text_of(data, size), "fuzz", [](const auto&) {}))
     check(!variable.value.value_or("").empty() && variable.origin.line > 0, "a default has a value and a line");
   try {
-    for (const cli::hosts::Host& host : cli::hosts::parse_host_file(fuzz::text_of(data, size), "fuzz")) {
-      check(cli::is_host_name(host.name), "a host has a name");
-      check(host.user.empty() || cli::hosts::is_user_name(host.user), "a user is no option");
+    for (const deploy::hosts::Host& host : deploy::hosts::parse_host_file(fuzz::text_of(data, size), "fuzz")) {
+      check(cluster::is_host_name(host.name), "a host has a name");
+      check(host.user.empty() || deploy::hosts::is_user_name(host.user), "a user is no option");
       for (const std::string& part : {host.address, host.listen})
-        check(part.empty() || cli::is_host_name(part), "no part is an option or has a meaning for a shell");
+        check(part.empty() || cluster::is_host_name(part), "no part is an option or has a meaning for a shell");
     }
   } catch (const InputError& error) {
     check(error.file() == "fuzz" && !error.expectation().empty(), "the error names file and expectation");

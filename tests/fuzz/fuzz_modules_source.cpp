@@ -21,23 +21,23 @@ std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text(data, data + size);
-  for (const std::string& include : parley::cli::scan_source(text).includes)
+  for (const std::string& include : parley::modules::scan_source(text).includes)
     parley::check(text.find('"' + include) != std::string::npos, "an include is quoted in the text");
-  for (const std::string& file : parley::cli::parse_dependencies(text))
+  for (const std::string& file : parley::modules::parse_dependencies(text))
     parley::check(!file.empty() && file.find('\n') == std::string::npos, "a prerequisite is part of one line");
-  for (const auto& definition : parley::cli::find_enum_definitions(text))
+  for (const auto& definition : parley::modules::find_enum_definitions(text))
     for (const std::string& word : definition.candidates)
       parley::check(text.find(word) != std::string::npos && word.find_first_of(" \n\"{};") == std::string::npos,
                     "an enumerator is one word of the text");
-  for (const auto& [name, bases] : parley::cli::python_bases_in(text))
+  for (const auto& [name, bases] : parley::modules::python_bases_in(text))
     for (const std::string& base : bases)
       parley::check(text.find(name) != std::string::npos && text.find(base) != std::string::npos,
                     "a class and its bases are words of the text");
-  if (const auto found = parley::cli::unseen_access_in_code(text))
+  if (const auto found = parley::targets::unseen_access_in_code(text))
     parley::check(text.find(found->place.file) != std::string::npos, "a place is in a file that the text names");
-  parley::check(!parley::cli::has_lookups(text) || text.find_first_of("[(<>%&.") != std::string::npos,
+  parley::check(!parley::targets::has_lookups(text) || text.find_first_of("[(<>%&.") != std::string::npos,
                 "a lookup has an operator");
-  if (const auto found = parley::cli::unseen_access_in_symbols(text))
+  if (const auto found = parley::targets::unseen_access_in_symbols(text))
     parley::check(text.find(found->word) != std::string::npos, "a symbol is part of the text");
   return 0;
 }

@@ -17,7 +17,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   int violations = 0;
   for (std::string_view rest = text; !rest.empty();)
     violations += assertions.take_sdk_output(0, support::take_line(rest)) ? 1 : 0;
-  for (const cli::PropertyVerdict& found : assertions.verdicts()) {
+  for (const PropertyVerdict& found : assertions.verdicts()) {
     check(found.property.find_first_of(":,# \n") == std::string::npos, "a property is one word");
     violations -= found.verdict == Verdict::kViolated ? 1 : 0;
   }

@@ -16,7 +16,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   using namespace parley;
   servers::Finding finding;
   try {
-    const nlohmann::json pair = faults::parse_json(fuzz::text_of(data, size), "fuzz");
+    const nlohmann::json pair = support::parse_json(fuzz::text_of(data, size), "fuzz");
     if (!pair.is_array() || pair.size() != 2) return 0;
     finding = servers::read_finding({pair[1], "fuzz"}, {pair[0], "fuzz"}, {});
     finding.plan = draw_plan(finding.description, finding.is_virtual, size, 1);

@@ -17,14 +17,14 @@ std::vector<Input> fuzz_seeds() {
           input_of(R"({"states": [{"m": {"tag": "Vote", "value": {"yes": {"tag": "Some", "value": 1}}}}]})")};
 }
 
-void check_pattern(const specs::Value& value) try {
-  const std::string text = format_term(specs::pattern_of(value, {}));
+void check_pattern(const mappings::Value& value) try {
+  const std::string text = format_term(mappings::pattern_of(value, {}));
   const std::optional<scenario::Term> read = scenario::parse_term(text);
   check(read.has_value() && format_term(*read) == text, "a value stays one pattern, whatever its strings hold");
   const auto typed =
-      scenario::parse_term(format_term(typed_form(scenario::kTypedValue, specs::typed_content_of(value, {}))));
+      scenario::parse_term(format_term(typed_form(scenario::kTypedValue, mappings::typed_content_of(value, {}))));
   check(typed.has_value() && matches(*typed, lowered(*typed)), "a typed pattern matches its own value");
-  for (const std::string& json : {to_json_text(value, specs::Notation::kItf), json_of(*typed)})
+  for (const std::string& json : {to_json_text(value, mappings::Notation::kItf), json_of(*typed)})
     if (const auto reported = scenario::parse_term(json))
       check(matches(*typed, *reported), "a node may report a value as ITF writes it, or as it was sent");
 } catch (const std::invalid_argument&) {
@@ -36,10 +36,10 @@ void check_pattern(const specs::Value& value) try {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace parley;
   try {
-    for (const specs::Value& state : specs::parse_itf(fuzz::text_of(data, size), "fuzz").states)
-      for (const specs::Value& value : state.items) {
-        const nlohmann::json written = nlohmann::json::parse(to_json_text(value, specs::Notation::kItf));
-        check(specs::read_itf_value({written, "written"}) == value, "a value survives its text");
+    for (const mappings::Value& state : mappings::parse_itf(fuzz::text_of(data, size), "fuzz").states)
+      for (const mappings::Value& value : state.items) {
+        const nlohmann::json written = nlohmann::json::parse(to_json_text(value, mappings::Notation::kItf));
+        check(mappings::read_itf_value({written, "written"}) == value, "a value survives its text");
         check(nlohmann::json::accept(to_json_text(value)), "events are JSON");
         fuzz::check_pattern(value);
       }

@@ -25,15 +25,15 @@ constexpr std::string_view kTrace = R"({"states": [
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace parley;
   const std::string_view text = fuzz::text_of(data, size);
-  const std::string skeleton = skeleton_module("MTrace", "M", specs::outline_of_module(text));
+  const std::string skeleton = skeleton_module("MTrace", "M", mappings::outline_of_module(text));
   check(skeleton.starts_with("---- MODULE MTrace") && skeleton.ends_with("====\n"), "a skeleton is a module");
-  static const specs::ItfTrace trace = specs::parse_itf(fuzz::kTrace, "trace");
-  check(!specs::matches_everything(text) || text.find("TRUE") != std::string_view::npos, "only TRUE matches all");
+  static const mappings::ItfTrace trace = mappings::parse_itf(fuzz::kTrace, "trace");
+  check(!mappings::matches_everything(text) || text.find("TRUE") != std::string_view::npos, "only TRUE matches all");
   try {
-    specs::MappingUse use;
-    for (const specs::ScriptLine& line : script_of(specs::parse_mapping(text, "fuzz"), trace, use))
+    mappings::MappingUse use;
+    for (const mappings::ScriptLine& line : script_of(mappings::parse_mapping(text, "fuzz"), trace, use))
       check(line.text.find('\n') == std::string::npos && line.mapping_line > 0, "a value adds no line");
-    const std::string kept = specs::split_config(text, "fuzz").text;
+    const std::string kept = mappings::split_config(text, "fuzz").text;
     for (std::size_t at = 0; at < text.size(); ++at)
       check(kept.at(at) == text[at] || kept[at] == ' ', "a configuration is kept, but for blanked sections");
   } catch (const InputError& error) {

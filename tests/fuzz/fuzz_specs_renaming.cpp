@@ -16,26 +16,26 @@ std::vector<Input> fuzz_seeds() {
 }
 
 // Form feeds divide the modules.
-specs::SourceModules modules_in(std::string_view text) {
-  specs::SourceModules files;
+mappings::SourceModules modules_in(std::string_view text) {
+  mappings::SourceModules files;
   for (const char* name : {"A", "B", "C"}) {
     const std::string_view part = text.substr(0, text.find('\f'));
     files[name] = {name, std::string(part), {}};
     text.remove_prefix(std::min(part.size() + 1, text.size()));
   }
-  specs::SourceModules all;
-  specs::gather_source(
+  mappings::SourceModules all;
+  mappings::gather_source(
       "A", [&](const std::string& name) { return files[name]; }, all);
   return all;
 }
 
-void check_renaming(const specs::SourceModules& all) {
+void check_renaming(const mappings::SourceModules& all) {
   std::map<std::string, std::string_view> old_names;
-  for (const auto& [file, text] : specs::rename_loaded_variables("A", all)) {
+  for (const auto& [file, text] : mappings::rename_loaded_variables("A", all)) {
     const std::string& original = all.at(file.string()).text;
     check(text != original && text.size() == original.size(), "a copy differs, but not in length");
-    const std::vector<std::string_view> tokens = specs::tla_tokens(original);
-    check(specs::tla_tokens(text).size() == tokens.size(), "no token is split or joined");
+    const std::vector<std::string_view> tokens = mappings::tla_tokens(original);
+    check(mappings::tla_tokens(text).size() == tokens.size(), "no token is split or joined");
     std::string restored = text;
     for (const std::string_view token : tokens) {
       const auto at = static_cast<std::size_t>(token.data() - original.data());

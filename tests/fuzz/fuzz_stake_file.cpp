@@ -15,7 +15,7 @@ std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace parley;
   try {
-    const std::vector<std::uint64_t> weights = cli::parse_stake(fuzz::text_of(data, size), "fuzz");
+    const std::vector<std::uint64_t> weights = experiment::parse_stake(fuzz::text_of(data, size), "fuzz");
     check(!weights.empty() && !check_weights(weights, static_cast<std::uint32_t>(weights.size())), "they are weights");
   } catch (const InputError& error) {
     check(error.file() == "fuzz" && !error.expectation().empty(), "the error names file and expectation");

@@ -33,7 +33,7 @@ class Exchanges {
     add(at + 10, 1, 2);
   }
 
-  Verdict verdict() const { return check_across_clocks(trace, seen, 0); }
+  Verdict verdict() const { return verbs::check_across_clocks(trace, seen, 0); }
 
   world::Trace trace;
   history::RegisterHistory seen;
@@ -85,7 +85,7 @@ TEST(ClientClocks, OneClientNeedsNoBounds) {
 
 TEST(ClockBounds, ContainTheTrueTimes) {
   const Exchanges run = write_then_read(123'456, 1, true);
-  const std::vector<TimeBounds> bounds = bound_steps(run.trace, [](std::uint32_t id) { return id == 1; });
+  const std::vector<verbs::TimeBounds> bounds = verbs::bound_steps(run.trace, [](std::uint32_t id) { return id == 1; });
   for (std::size_t at = 0; at < bounds.size(); ++at) {
     const auto time = static_cast<std::int64_t>(run.true_times[at] + 5'000);
     EXPECT_LE(bounds[at].earliest, time) << at;
@@ -97,7 +97,7 @@ TEST(ClockBounds, ContainTheTrueTimes) {
 TEST(ClockBounds, AligningKeepsTheReferenceAndCausality) {
   const world::Trace before = write_then_read(0, 1, true).trace;
   world::Trace after = before;
-  align_steps(after, [](std::uint32_t id) { return id == 1; });
+  verbs::align_steps(after, [](std::uint32_t id) { return id == 1; });
   EXPECT_TRUE(std::ranges::is_sorted(after.steps, {}, &world::TraceStep::tick));
   // Concurrent steps may change places. Every step sends one message, so a sequence number counts its sender's steps.
   std::array<std::vector<const world::TraceStep*>, 3> originals;
@@ -113,7 +113,7 @@ TEST(ClockBounds, AligningKeepsTheReferenceAndCausality) {
 }
 
 TEST(HostClock, TakesTheTightestBoundAfterDrift) {
-  hosts::HostClock clock;
+  deploy::hosts::HostClock clock;
   clock.add(0, 5'090, 100);  // the host is 5,000 ahead
   clock.add(1'000'000, 1'005'010, 1'000'400);
   EXPECT_EQ(clock.at(5'090).ahead, 5'040);

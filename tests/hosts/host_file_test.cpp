@@ -11,7 +11,8 @@ namespace {
 std::string logins(const std::string& text) {
   std::string all;
   try {
-    for (const Host& host : parse_host_file(text, "list")) all += host.user + "@" + host.name + " ";
+    for (const deploy::hosts::Host& host : deploy::hosts::parse_host_file(text, "list"))
+      all += host.user + "@" + host.name + " ";
   } catch (const InputError& error) {
     return error.place();
   }

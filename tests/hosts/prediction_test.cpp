@@ -17,22 +17,22 @@ VerbResult run_with(double per_second) {
 }
 
 std::vector<SweepPoint> one_closed_loop() {
-  StoreCommand command;
+  deploy::StoreCommand command;
   command.sessions = 1;
   std::vector<SweepPoint> points(1);
-  points[0].experiment =
-      as_store(parse_experiment_text(R"({"protocol": "raft", "n": 3, "t": 1})", "test", {}), command, {});
+  points[0].experiment = deploy::as_store(
+      experiment::parse_experiment_text(R"({"protocol": "raft", "n": 3, "t": 1})", "test", {}), command, {});
   return points;
 }
 
 // Calibrated on a peak of 1,000 per second, extended to n = 5, and stopped after so many lines.
 nlohmann::json prediction_of(double light_ms, double measured_peak, int lines = 100) {
   const std::vector<SweepPoint> points = one_closed_loop();
-  const Calibration calibration{
+  const deploy::hosts::Calibration calibration{
       .point = points.data(), .timed = {.packet = 5, .cores = 2}, .peak = {1000}, .light = {100, light_ms}};
   std::atomic<bool> stop{false};
-  const TellLine count = [&](const std::string&) { stop = --lines <= 0; };
-  return predict({calibration}, points, {run_with(measured_peak)}, {5}, count, stop);
+  const deploy::hosts::TellLine count = [&](const std::string&) { stop = --lines <= 0; };
+  return deploy::hosts::predict({calibration}, points, {run_with(measured_peak)}, {5}, count, stop);
 }
 
 TEST(Prediction, NamesTheInstanceOfEachPoint) {
@@ -59,8 +59,8 @@ TEST(Prediction, KeepsWhatWasFinishedBeforeAStop) {
 
 TEST(Calibration, TakesItsLightLoadFromTheRatesBelowThePeak) {
   const std::vector<SweepPoint> points = one_closed_loop();
-  std::vector<Calibration> all{{points.data(), {}, {0, 50, 200, 5000}}, {points.data(), {}, {0, 5000}}};
-  calibrate(all, [](const SweepPoint&, const std::string&) { return run_with(2000); });
+  std::vector<deploy::hosts::Calibration> all{{points.data(), {}, {0, 50, 200, 5000}}, {points.data(), {}, {0, 5000}}};
+  deploy::hosts::calibrate(all, [](const SweepPoint&, const std::string&) { return run_with(2000); });
   EXPECT_NEAR(all[0].light_rate, 100, 1e-6);
   EXPECT_NEAR(all[1].light_rate, 400, 1e-6);
 }
@@ -68,8 +68,8 @@ TEST(Calibration, TakesItsLightLoadFromTheRatesBelowThePeak) {
 TEST(Prediction, OnlyADelayBetweenHostsAsksForASimulation) {
   Experiment store = one_closed_loop()[0].experiment;
   store.deploy.tick_ms = 1;
-  EXPECT_FALSE(as_it_ran(store, {}, {{0, 0, 1}, {{2, 0.1}, {0.1, 2}}}).has_value());
-  EXPECT_TRUE(as_it_ran(store, {}, {{0, 0, 1}, {{0.1, 2}, {2, 0.1}}}).has_value());
+  EXPECT_FALSE(deploy::as_it_ran(store, {}, {{0, 0, 1}, {{2, 0.1}, {0.1, 2}}}).has_value());
+  EXPECT_TRUE(deploy::as_it_ran(store, {}, {{0, 0, 1}, {{0.1, 2}, {2, 0.1}}}).has_value());
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ TEST(TaReader, OwnModelsSurviveWritingAndReading) {
   for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(source_dir()) / "models")) {
     const std::string extension = entry.path().extension().string();
     if (extension != ".ta" && extension != ".eta" && extension != ".tla") continue;
-    const ThresholdAutomaton automaton = cli::read_model_file(entry.path());
+    const ThresholdAutomaton automaton = verbs::read_model_file(entry.path());
     EXPECT_EQ(read_ta(write_ta(automaton), "written.ta"), automaton) << entry.path();
     ++models;
   }
@@ -210,7 +210,7 @@ TEST(TaReader, UnknownsTakeTheValuesGiven) {
 TEST(TaReader, FilesThatCannotBeRead) {
   const auto expectation_for = [](const std::filesystem::path& path) {
     try {
-      cli::read_model_file(path);
+      verbs::read_model_file(path);
     } catch (const InputError& error) {
       return error.expectation();
     }

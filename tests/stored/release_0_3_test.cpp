@@ -104,7 +104,7 @@ TEST_F(ThirdRelease, AMappingAndAHistoryAreRead) {
 TEST_F(ThirdRelease, TheRunsOfASweepsJournalAreRead) {
   int runs = 0;
   for (const auto& file : std::filesystem::directory_iterator(folder_.path() / "journal")) {
-    const VerbResult run = hosts::unpack_result(json_in(file.path()));
+    const VerbResult run = deploy::hosts::unpack_result(json_in(file.path()));
     EXPECT_EQ(run.verdicts.at(0).verdict, Verdict::kHolds);
     EXPECT_GT(run.metrics.at("operations"), 0);
     ++runs;

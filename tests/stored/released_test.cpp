@@ -22,7 +22,7 @@ class Released : public ScriptFixture {
     const std::string file = "clusters/" + cluster + "/cluster.json";
     nlohmann::json document = nlohmann::json::parse(read_text(folder_.path() / file));
     std::size_t node = 0;
-    for (const tcp::Address& address : loopback_addresses(static_cast<std::uint32_t>(document["nodes"].size())))
+    for (const tcp::Address& address : deploy::loopback_addresses(static_cast<std::uint32_t>(document["nodes"].size())))
       document["nodes"][node++]["address"] = tcp::to_text(address);
     folder_.write(file, document.dump());
   }
@@ -84,7 +84,7 @@ TEST_F(Released, NodesContinueFromTheirLogs) {
 // One key was written before the logs' snapshots and one after.
 TEST_F(Released, AStoreKeepsItsValues) {
   use_free_ports("store");
-  const std::string port = std::to_string(loopback_addresses(1).front().port);
+  const std::string port = std::to_string(deploy::loopback_addresses(1).front().port);
   expect_output(0, "port=" + port + R"(
       cd clusters/store
       trap 'kill $(jobs -p); wait' EXIT

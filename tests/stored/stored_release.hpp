@@ -19,7 +19,7 @@ class StoredRelease : public ScriptFixture {
   std::string use_free_ports(const std::string& file) const {
     nlohmann::json cluster = json_in(file);
     const auto nodes = static_cast<std::uint32_t>(cluster["nodes"].size());
-    const std::vector<tcp::Address> addresses = loopback_addresses(nodes + 1);
+    const std::vector<tcp::Address> addresses = deploy::loopback_addresses(nodes + 1);
     for (std::size_t node = 0; node < nodes; ++node) cluster["nodes"][node]["address"] = tcp::to_text(addresses[node]);
     folder_.write(file, cluster.dump());
     return std::to_string(addresses.back().port);

@@ -7,20 +7,20 @@
 #include "verbs/attack/attack_summary.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 template <Process P>
 VerbResult attack(const Experiment& experiment, const VerbOptions& verb) {
-  const faults::MixedConfig<P> config = mixed_config<P>(experiment);
+  const faults::MixedConfig<P> config = modules::mixed_config<P>(experiment);
   Configure configure;
   if constexpr (!ErasedProcess<P>)
-    configure = [](const Experiment& instance) { return erase_config<P>(honest_config<P>(instance)); };
+    configure = [](const Experiment& instance) { return erase_config<P>(modules::honest_config<P>(instance)); };
   return attack_with(
       experiment, verb, facts_of<P>(config.honest).properties,
       [](const Experiment& instance, const faults::CampaignOptions& options) {
-        return faults::run_campaign(options, erase_config<P>(honest_config<P>(instance)));
+        return faults::run_campaign(options, erase_config<P>(modules::honest_config<P>(instance)));
       },
       configure, {}, AttackSearches::kPortfolio);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

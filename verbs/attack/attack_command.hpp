@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct AttackCommand {
   bool conform = false;
@@ -18,4 +18,4 @@ struct AttackCommand {
   std::vector<std::string> nemesis;  // further faults of a protocol
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -5,7 +5,7 @@
 #include "experiment/result.hpp"
 #include "net/world/trace.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // A long wait that the search has ended (checker/campaign/search/suspects.hpp). It may outlive the attack.
 struct SuspectedRun {
@@ -28,4 +28,4 @@ struct AttackControl {
   std::function<void(double effort)> shrunk = {};    // what it took to make the finding small
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 void add_line_gaps(const faults::CampaignResult& found, const faults::Probe& probe, VerbResult& result,
@@ -55,7 +55,7 @@ void add_run_lengths(const faults::CampaignResult& found, std::vector<std::strin
 
 }  // namespace
 
-void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, VerbResult& result) {
+void add_gaps(const faults::CampaignResult& found, const modules::FoundProbe& probe, VerbResult& result) {
   std::vector<std::string> lines;
   if (probe.probe != nullptr) add_line_gaps(found, *probe.probe, result, lines);
   if (probe.probe == nullptr) lines.push_back("line coverage is not measured: " + probe.why_none);
@@ -74,4 +74,4 @@ void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, Verb
   if (!found.finding && found.runs > 0) result.lines.insert(result.lines.end(), lines.begin(), lines.end());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

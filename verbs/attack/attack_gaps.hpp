@@ -5,9 +5,9 @@
 #include "experiment/result.hpp"
 #include "modules/probes.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Adds the handlers' lines that no run reached and the kinds of messages that none delivered.
-void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, VerbResult& result);
+void add_gaps(const faults::CampaignResult& found, const modules::FoundProbe& probe, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

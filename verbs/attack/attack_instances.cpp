@@ -10,7 +10,7 @@
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // What the document says of single processes does not fit another instance.
@@ -19,7 +19,8 @@ Experiment resized(const Experiment& experiment, std::uint32_t n, std::uint64_t 
   instance.n = n;
   instance.t = t;
   const std::uint64_t faulty = experiment.attack.faulty.value_or(experiment.t);
-  instance.attack.faulty = std::min(total_weight(instance), std::max(faulty + t, experiment.t) - experiment.t);
+  instance.attack.faulty =
+      std::min(experiment::total_weight(instance), std::max(faulty + t, experiment.t) - experiment.t);
   instance.faults = {};
   instance.document["n"] = n;
   instance.document["t"] = t;
@@ -30,7 +31,7 @@ Experiment resized(const Experiment& experiment, std::uint32_t n, std::uint64_t 
 }
 
 bool is_pinned(const Experiment& experiment, std::string_view name) {
-  const AttackSection& section = experiment.attack;
+  const experiment::AttackSection& section = experiment.attack;
   const bool is_size = name == "n" || name == "t";
   if (is_size && !experiment.network.topology.is_complete()) return true;
   if (name == "t" && (experiment.beyond_resilience || section.faulty.value_or(experiment.t) != experiment.t))
@@ -130,7 +131,7 @@ std::vector<Experiment> smaller_instances(const Experiment& experiment) {
   std::vector<Experiment> smaller;
   const std::uint64_t faulty = experiment.attack.faulty.value_or(experiment.t);
   if (!experiment.network.topology.is_complete()) return smaller;
-  if (total_weight(experiment) > experiment.n) return smaller;  // the weights fit this n only
+  if (experiment::total_weight(experiment) > experiment.n) return smaller;  // the weights fit this n only
   // With one process, or with t = 0, quorums degenerate, and the finding would no longer show the fault.
   for (std::uint32_t n = 2; n < experiment.n; ++n)
     for (std::uint64_t t = std::min<std::uint64_t>(experiment.t, 1); t <= experiment.t; ++t) {
@@ -164,4 +165,4 @@ std::vector<std::string> settings_between(const Experiment& from, const Experime
   return settings;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -15,7 +15,7 @@ namespace parley {
 struct ProtocolTable;
 }
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // A kit's adapter declares a durable state or files only to have its library's recovery tested. So its nodes restart
 // unless the experiment gives attack/crashes. The documents get the number too, for traces and scenarios.
@@ -39,4 +39,4 @@ std::vector<Experiment> instances_with_next_t(const Experiment& given, std::span
 // Names the sizes that had runs, unless only the first instance's size had any. `runs` is by instance.
 void add_sizes(std::span<const Experiment> instances, std::span<const std::uint64_t> runs, world::Scope& scope);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -2,7 +2,7 @@
 
 #include "checker/campaign/search/effort.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 void add_attack_metrics(const faults::CampaignResult& found, VerbResult& result) {
   const faults::Coverage& coverage = found.coverage;
@@ -48,4 +48,4 @@ void add_attack_metrics(const faults::CampaignResult& found, VerbResult& result)
   result.metrics["abandoned_runs"] = number(coverage.abandoned_runs);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,8 +4,8 @@
 #include "checker/campaign/result.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 void add_attack_metrics(const faults::CampaignResult& found, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -13,7 +13,7 @@
 #include "verbs/attack/attack_instances.hpp"
 #include "verbs/attack/attack_systematic.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // docs/search-benchmark.md has the trials of these shares. Of less effort, a share would make only a few runs.
@@ -198,4 +198,4 @@ faults::CampaignResult run_portfolio(std::vector<Experiment>& instances, const f
   return std::move(portfolio).result(first);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

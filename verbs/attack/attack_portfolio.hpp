@@ -7,10 +7,10 @@
 
 #include "verbs/attack/attack_summary.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // `instances` are those of `options`, and the second size is added to them if it gets runs.
 faults::CampaignResult run_portfolio(std::vector<Experiment>& instances, const faults::CampaignOptions& options,
                                      const RunCampaign& run_campaign, const Configure& configure);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -6,7 +6,7 @@
 #include "checker/campaign/search/effort.hpp"
 #include "checker/campaign/shrink/finding.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 double effort_of_shrinking(const faults::Finding& finding, const ProtocolTable& table) {
   constexpr double kStepsPerEffort = 1e6;
@@ -62,4 +62,4 @@ void seek_shorter(const RunCampaign& run_campaign, const Experiment& experiment,
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,7 +4,7 @@
 
 #include "verbs/attack/attack_summary.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Estimated from counts, so that the same seed gives the same trace.
 double effort_of_shrinking(const faults::Finding& finding, const ProtocolTable& table);
@@ -13,4 +13,4 @@ double effort_of_shrinking(const faults::Finding& finding, const ProtocolTable& 
 void seek_shorter(const RunCampaign& run_campaign, const Experiment& experiment, const ErasedConfig& config,
                   double effort, faults::Finding& finding);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

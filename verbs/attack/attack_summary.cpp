@@ -33,7 +33,7 @@
 #include "verbs/attack/attack_shorter.hpp"
 #include "verbs/attack/findings.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -44,15 +44,16 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
   if (runs == 0) {
     verdict.verdict = Verdict::kUnknown;
     verdict.note = "no run was completed";
-    verdict.reason = VerdictReason::kCutShort;
+    verdict.reason = experiment::VerdictReason::kCutShort;
   } else if (property.kind == PropertyKind::kSometimes) {
     verdict.verdict = coverage.witnessed[index] > 0 ? Verdict::kHolds : Verdict::kUnknown;
     verdict.note = fmt::format("in {} of {} runs", coverage.witnessed[index], runs);
-    verdict.reason = coverage.witnessed[index] > 0 ? VerdictReason::kWitnessed : VerdictReason::kNotWitnessed;
+    verdict.reason = coverage.witnessed[index] > 0 ? experiment::VerdictReason::kWitnessed
+                                                   : experiment::VerdictReason::kNotWitnessed;
   } else if (coverage.violations[index] > 0) {
     verdict.verdict = Verdict::kViolated;
     verdict.note = fmt::format("in {} of {} runs", coverage.violations[index], runs);
-    verdict.reason = VerdictReason::kSampled;
+    verdict.reason = experiment::VerdictReason::kSampled;
   } else if (found.finding && found.finding->broken.contains(index)) {
     verdict.verdict = Verdict::kViolated;
     verdict.note = "in the counterexample";
@@ -70,14 +71,14 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
     verdict.note = "not broken in " + counted(runs, "run");
     if (found.finding) verdict.note += "; the campaign ended at its finding";
     if (found.out_of_time) verdict.verdict = Verdict::kUnknown;
-    verdict.reason = found.out_of_time ? VerdictReason::kCutShort : VerdictReason::kSampled;
-    require_evidence(property, coverage.tested.contains(index), verdict);
+    verdict.reason = found.out_of_time ? experiment::VerdictReason::kCutShort : experiment::VerdictReason::kSampled;
+    experiment::require_evidence(property, coverage.tested.contains(index), verdict);
   }
   return verdict;
 }
 
 // What was asked for and did not happen, so that nobody takes it for withstood.
-void tell_untried(const AttackSection& section, const faults::CampaignResult& found, VerbResult& result) {
+void tell_untried(const experiment::AttackSection& section, const faults::CampaignResult& found, VerbResult& result) {
   if (found.finding) return;
   if (std::ranges::count(found.scope.limits, "memory", &world::Scope::Item::name) > 0)
     return result.lines.push_back("stopped near the memory limit; raise --max-memory, or use a smaller n");
@@ -88,13 +89,14 @@ void tell_untried(const AttackSection& section, const faults::CampaignResult& fo
     return;
   }
   if (section.crashes > 0 && found.coverage.restarts == 0)
-    add_missed_faults({"no run had a restart: /attack/crashes needs more runs"}, result);
+    experiment::add_missed_faults({"no run had a restart: /attack/crashes needs more runs"}, result);
   if (section.duplication && found.coverage.duplicated == 0)
-    add_missed_faults({"no run had a duplicate: /attack/duplication needs more runs, or more messages"}, result);
+    experiment::add_missed_faults({"no run had a duplicate: /attack/duplication needs more runs, or more messages"},
+                                  result);
   for (const std::string& strategy : section.strategies)
     if (const auto runs = result.metrics.find("runs_with_" + strategy);
         runs != result.metrics.end() && runs->second == 0)
-      add_missed_faults(
+      experiment::add_missed_faults(
           {fmt::format("no run had the strategy {}: no process was faulty, or it does not apply", strategy)}, result);
 }
 
@@ -103,7 +105,7 @@ void require_corruption(const std::string& event, const faults::CampaignResult& 
   const auto index = static_cast<std::size_t>(std::ranges::find(found.properties, event) - found.properties.begin());
   if (index == found.properties.size() || found.coverage.witnessed[index] > 0) return;
   for (PropertyVerdict& verdict : result.verdicts)
-    if (verdict.verdict == Verdict::kHolds && verdict.reason == VerdictReason::kSampled)
+    if (verdict.verdict == Verdict::kHolds && verdict.reason == experiment::VerdictReason::kSampled)
       verdict = {verdict.property, Verdict::kUnknown, verdict.seconds,
                  fmt::format("nobody was corrupted, because {} held in no run", event)};
 }
@@ -144,7 +146,7 @@ world::Trace trace_of_finding(const Experiment& experiment, const ErasedConfig& 
   // The steps of other programs all look alike, so one turn would end before the reads that show what is missing.
   if (finding.circumstances != nullptr && finding.circumstances->least.is_endless &&
       !finding.circumstances->options.runs_programs) {
-    world::Trace turn = explain::with_one_turn(finding.trace, finding.circumstances->least.completion_from);
+    world::Trace turn = traces::with_one_turn(finding.trace, finding.circumstances->least.completion_from);
     const faults::MixedConfig<Erased> mixed(config, finding.plan);
     if (turn.repeats_from && world::replay<faults::Mixed<Erased>>(turn, mixed).agrees()) return turn;
   }
@@ -152,7 +154,7 @@ world::Trace trace_of_finding(const Experiment& experiment, const ErasedConfig& 
 }
 
 faults::CampaignOptions attack_options(const Experiment& experiment, const VerbOptions& verb) {
-  const AttackSection& section = experiment.attack;
+  const experiment::AttackSection& section = experiment.attack;
   faults::CampaignOptions options;
   options.seed = verb.seed;
   options.runs = verb.runs.value_or(UINT64_MAX / 2);
@@ -163,7 +165,7 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
     options.overtime_seconds = verb.control->overtime_seconds;
   } else if (!verb.runs && !verb.effort && verb.timeout_seconds > 0) {
     // The rest is for shrinking and for the report.
-    options.planned_seconds = 0.9 * std::max(1e-3, seconds_left().value_or(verb.timeout_seconds));
+    options.planned_seconds = 0.9 * std::max(1e-3, experiment::seconds_left().value_or(verb.timeout_seconds));
   } else if (!verb.runs || verb.effort) {
     options.effort = verb.effort.value_or(kDefaultEffort);
   }
@@ -195,7 +197,7 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   options.twins_scenes = section.twins_scenes;
   options.max_seconds = verb.timeout_seconds;
   options.stop = verb.stop;
-  options.max_bytes = verb.max_memory_mib ? *verb.max_memory_mib << 20 : memory_bytes() / 2;
+  options.max_bytes = verb.max_memory_mib ? *verb.max_memory_mib << 20 : experiment::memory_bytes() / 2;
   if (options.max_bytes != 0) options.world_bytes = std::min(options.world_bytes, options.max_bytes / 8);
   return options;
 }
@@ -205,18 +207,18 @@ namespace {
 // The finding is one of `least`, which has `config`.
 VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
                      faults::CampaignResult found, const Experiment& least, const ErasedConfig& config,
-                     const FoundProbe& probe) {
+                     const modules::FoundProbe& probe) {
   VerbResult result;
   result.verb = "attack";
   result.file = experiment.file.string();
   result.seed = verb.seed;
   result.seconds = found.seconds + found.shrink_seconds;
   for (std::size_t index = 0; index < properties.size(); ++index)
-    if (is_wanted(experiment, properties[index].name))
+    if (modules::is_wanted(experiment, properties[index].name))
       result.verdicts.push_back(judge(properties[index], index, found));
   require_corruption(experiment.attack.extensions.corrupt_after, found, result);
   add_attack_metrics(found, result);
-  add_scope(found.scope, result);
+  experiment::add_scope(found.scope, result);
   tell_untried(experiment.attack, found, result);
   add_gaps(found, probe, result);
   if (!found.finding) return result;
@@ -273,7 +275,8 @@ PropertySet hostile_properties(const Experiment& experiment, std::span<const Pro
   std::vector<std::string> known;
   for (const PropertyInfo& property : properties) known.emplace_back(property.name);
   for (std::size_t index = 0; index < names.size(); ++index)
-    instance_detail::check_name(experiment, fmt::format("/attack/hostile/properties/{}", index), names[index], known);
+    modules::instance_detail::check_name(experiment, fmt::format("/attack/hostile/properties/{}", index), names[index],
+                                         known);
   return names.empty() ? PropertySet{} : faults::judged_properties(properties, names);
 }
 
@@ -357,12 +360,13 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
                        const RunCampaign& run_campaign, const Configure& configure, const Admits& admits,
                        AttackSearches searches) {
   std::vector<Experiment> instances = experiment.attacked();
-  const Configure make_config = configure ? configure : Configure(&honest_config<Erased>);
+  const Configure make_config = configure ? configure : Configure(&modules::honest_config<Erased>);
   const ErasedConfig honest = make_config(instances.front());
   const Experiment asked = instances.front();
   if (searches == AttackSearches::kPortfolio) add_default_restarts(honest.table(), instances);
   std::vector<faults::Variant> variants = add_variants(instances, make_config, admits, verb.seed);
-  const FoundProbe probe = configure ? FoundProbe{nullptr, "it is not a module"} : probe_of(experiment.protocol);
+  const modules::FoundProbe probe =
+      configure ? modules::FoundProbe{nullptr, "it is not a module"} : modules::probe_of(experiment.protocol);
   faults::CampaignOptions options = attack_options(instances.front(), verb);
   options.variants = std::move(variants);
   options.probe = probe.probe;
@@ -388,12 +392,13 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   if (experiment.attack.properties.empty() && experiment.document.contains("/attack/properties"_json_pointer))
     result.lines.emplace_back("/attack/properties is empty, so the experiment's own properties were checked");
   if (options.faulty_clients > 0 && process_count(honest) == honest.n)
-    add_ignored_setting("/attack/faulty_clients has no effect: the experiment has no clients", result);
+    experiment::add_ignored_setting("/attack/faulty_clients has no effect: the experiment has no clients", result);
   if (const auto attack = experiment.place().find("attack"))
-    for (const std::string& path : retired_odds(*attack))
-      add_ignored_setting(fmt::format("/attack/odds/{} has no effect: the search no longer has it", path), result);
+    for (const std::string& path : experiment::retired_odds(*attack))
+      experiment::add_ignored_setting(fmt::format("/attack/odds/{} has no effect: the search no longer has it", path),
+                                      result);
   result.metrics["configurations"] = static_cast<double>(instances.size());
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

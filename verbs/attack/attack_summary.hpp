@@ -10,7 +10,7 @@
 #include "protocols/core/erased.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Throws InputError where the experiment is no instance of the protocol.
 using RunCampaign = std::function<faults::CampaignResult(const Experiment&, const faults::CampaignOptions&)>;
@@ -35,4 +35,4 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
                        const RunCampaign& run_campaign, const Configure& configure = {}, const Admits& admits = {},
                        AttackSearches searches = AttackSearches::kSampling);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -3,13 +3,13 @@
 #include "checker/campaign/shrink/finding.hpp"
 #include "checker/scenario/scenario.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 std::string scenario_name(const std::string& trace_name) {
   return trace_name.substr(0, trace_name.rfind(".trace.jsonl")).append(scenario::kExtension);
 }
 
-void add_scenario(const KeptTrace& kept, VerbResult& result, const ErasedConfig* config,
+void add_scenario(const experiment::KeptTrace& kept, VerbResult& result, const ErasedConfig* config,
                   const faults::Circumstances* circumstances) {
   constexpr std::size_t kMostSteps = 5'000;
   const bool is_long =
@@ -26,10 +26,10 @@ void add_scenario(const KeptTrace& kept, VerbResult& result, const ErasedConfig*
 
 VerbResult with_scenarios(VerbResult result) {
   if (result.verb != "explore" && result.verb != "simulate") return result;
-  for (const KeptTrace& kept : result.traces)
+  for (const experiment::KeptTrace& kept : result.traces)
     if (kept.counterexample && !kept.trace.violation.empty() && kept.trace.experiment.contains("protocol"))
       add_scenario(kept, result);
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

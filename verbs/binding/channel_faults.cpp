@@ -8,7 +8,7 @@
 #include "support/error.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 bool is_turned_on(const nlohmann::json& document, const char* path) {
@@ -42,7 +42,7 @@ bool may_be_late(const Experiment& experiment) {
   for (const nlohmann::json& link : document["network"].value("links", nlohmann::json::array()))
     if (is_turned_on(link, "/loss")) return true;
   return document["attack"]["timing"] != "timed" || document["explore"]["timing"] != "timed" ||
-         !answers_within_grace(experiment.place());
+         !experiment::answers_within_grace(experiment.place());
 }
 
 // The record of a run has these parameters already, unless its nodes did not know them.
@@ -52,14 +52,14 @@ void set_implied_parameters(Experiment& experiment) {
                                    {"/attack/duplication", "duplicates"},
                                    {"/explore/duplications", "duplicates"},
                                    {"/parameters/upfront_percent", "charges_refused"}})
-    if (is_turned_on(experiment.document, path) && parameters_in_effect(experiment).contains(name))
+    if (is_turned_on(experiment.document, path) && modules::parameters_in_effect(experiment).contains(name))
       experiment.document["parameters"].emplace(name, true);
 }
 
 }  // namespace
 
 void fit_channel_faults(Experiment& experiment) {
-  if (!routes_over_channels(experiment.place()) || !experiment.document.contains("parameters")) return;
+  if (!experiment::routes_over_channels(experiment.place()) || !experiment.document.contains("parameters")) return;
   set_implied_parameters(experiment);
   const std::string restart = place_of_restart(experiment);
   const bool is_late = may_be_late(experiment);
@@ -70,8 +70,8 @@ void fit_channel_faults(Experiment& experiment) {
                      "expected no restart: a node of lightning_network would forget its channels. For an outage use "
                      "faults/pauses or the parameter offline; the protocol lightning_routed has restarts");
   // A copy of an earlier release's protocol lacks the parameter.
-  if ((is_late || protocol.has_durable) && parameters_in_effect(experiment).contains("timely"))
+  if ((is_late || protocol.has_durable) && modules::parameters_in_effect(experiment).contains("timely"))
     experiment.document["parameters"].emplace("timely", false);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

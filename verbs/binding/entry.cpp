@@ -16,7 +16,7 @@
 #include "verbs/simulate/output_tables.hpp"
 #include "verbs/verify/concretize.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // What the texts of such values begin with: the names of their types. Numbers have none.
@@ -29,7 +29,7 @@ std::vector<std::string_view> type_names(const reflect::Type& type) {
 }
 
 // store::HasSessions, for a module.
-bool has_sessions(const ProtocolModule& described) {
+bool has_sessions(const modules::ProtocolModule& described) {
   const auto& values = described.table->values;
   return described.check_sessions != nullptr && problems::is_log_output(*values[value_slot::kOutput].type) &&
          std::ranges::count(type_names(*values[value_slot::kTimer].type), names::type_name<consensus::AskDue>()) > 0;
@@ -39,16 +39,16 @@ void check_coin_with_stake(const Experiment& experiment, const ErasedConfig& con
   const auto example = Erased::Message::default_of(config.table());
   if (server_weights(config).empty() || !tcp::may_hold_coin_shares(example.ref())) return;
   if (const CoinScheme scheme = coin_scheme(config); 2 * (scheme.threshold - 1) < scheme.first(config.n)) return;
-  instance_detail::refuse(
+  modules::instance_detail::refuse(
       experiment,
       ConfigProblem{"t", "must be at most 15/32 of the stake, or faulty servers could withhold the coin", true});
 }
 
 void validate_instance(Experiment& experiment) {
   fit_channel_faults(experiment);
-  const faults::MixedConfig<Erased> config = mixed_config<Erased>(experiment);
+  const faults::MixedConfig<Erased> config = modules::mixed_config<Erased>(experiment);
   check_coin_with_stake(experiment, config.honest);
-  leave_out_unpromised<Erased>(config, experiment);
+  modules::leave_out_unpromised<Erased>(config, experiment);
   check_precision<Erased>(experiment);
   check_kills(experiment, *config.table().values[value_slot::kOutput].type);
 }
@@ -61,7 +61,7 @@ VerbResult explore_to_consequence(const Experiment& experiment, const VerbOption
   if (experiment.document.contains("properties") || !verb.checkpoint.empty() || !verb.spill.empty() ||
       verb.ranks != nullptr || std::ranges::count(first.verdicts, Verdict::kViolated, &PropertyVerdict::verdict) == 0)
     return first;
-  const ProtocolFacts& facts = loaded_module(experiment.protocol).table->facts;
+  const ProtocolFacts& facts = modules::loaded_module(experiment.protocol).table->facts;
   Experiment of_outputs = experiment;
   of_outputs.properties.clear();
   std::vector<PropertyVerdict> of_invariants;
@@ -79,10 +79,10 @@ VerbResult explore_to_consequence(const Experiment& experiment, const VerbOption
   const std::uint64_t given = verb.max_states.value_or(experiment.explore.max_states);
   bounded.max_states = given == 0 ? kMostFurtherStates : std::min(given, kMostFurtherStates);
   VerbResult second = explore<Erased>(of_outputs, bounded);
-  if (std::ranges::none_of(second.traces, &KeptTrace::counterexample)) return first;
+  if (std::ranges::none_of(second.traces, &experiment::KeptTrace::counterexample)) return first;
   second.seconds += first.seconds;
   second.verdicts.insert(second.verdicts.end(), of_invariants.begin(), of_invariants.end());
-  for (KeptTrace& trace : first.traces)
+  for (experiment::KeptTrace& trace : first.traces)
     if (trace.counterexample) second.traces.push_back(std::move(trace));
   return second;
 }
@@ -90,13 +90,14 @@ VerbResult explore_to_consequence(const Experiment& experiment, const VerbOption
 // Only campaigns and scenarios have a healthy phase.
 VerbResult with_unchecked_bounds(const Experiment& experiment, VerbResult result) {
   const auto is_bounded = [&](const PropertyInfo& property) {
-    return is_wanted(experiment, property.name) &&
+    return modules::is_wanted(experiment, property.name) &&
            (property.bounds.within || property.bounds.again_within || experiment.attack.bounds.contains(property.name));
   };
-  if (std::ranges::none_of(loaded_module(experiment.protocol).table->facts.properties, is_bounded)) return result;
+  if (std::ranges::none_of(modules::loaded_module(experiment.protocol).table->facts.properties, is_bounded))
+    return result;
   world::Scope scope;
   scope.limit("progress_bounds", true, "only attack and test check bounds on progress");
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   return result;
 }
 
@@ -106,9 +107,10 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
   const nlohmann::json given = experiment.parameters().json();
   for (const auto& [name, value] : experiment.explore.parameters.items())
     if (std::ranges::count(experiment.attack.pin, name) > 0 && given.contains(name) && given[name] != value)
-      add_ignored_setting(fmt::format("explore uses {0}={1}, not {2}; set explore/parameters/{0} to change that", name,
-                                      value.dump(), given[name].dump()),
-                          result);
+      experiment::add_ignored_setting(
+          fmt::format("explore uses {0}={1}, not {2}; set explore/parameters/{0} to change that", name, value.dump(),
+                      given[name].dump()),
+          result);
   result = with_channel_limits(experiment.explored(), std::move(result));
   return without_untestable({experiment.explored()},
                             require_whole_enums(experiment, AdversaryOf::kExplore, std::move(result)));
@@ -116,7 +118,7 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
 
 }  // namespace
 
-ProtocolEntry entry_of(const ProtocolModule& described) {
+ProtocolEntry entry_of(const modules::ProtocolModule& described) {
   const ProtocolFacts& facts = described.table->facts;
   ProtocolEntry entry{};
   entry.name = facts.name;
@@ -128,7 +130,9 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.no_model = described.no_model;
   entry.validate = &validate_instance;
   entry.run_bytes = &run_bytes<Erased>;
-  entry.processes = [](const Experiment& experiment) { return process_count(honest_config<Erased>(experiment)); };
+  entry.processes = [](const Experiment& experiment) {
+    return process_count(modules::honest_config<Erased>(experiment));
+  };
   entry.simulate = [](const Experiment& experiment, const VerbOptions& verb) {
     VerbResult result = simulate<Erased>(experiment, verb);
     name_limits_of_trust(experiment, result);
@@ -158,4 +162,4 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   return entry;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

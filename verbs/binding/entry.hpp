@@ -15,7 +15,7 @@
 #include "verbs/simulate/memory.hpp"
 #include "verbs/simulate/precision.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 template <Process P>
 VerbResult simulate(const Experiment& experiment, const VerbOptions& verb);
@@ -34,7 +34,7 @@ concretize::Schedule concretize_run(const Experiment& experiment, std::uint32_t 
                                     const concretize::Limits& limits);
 
 // The verbs of a module, bound to the generic engines.
-ProtocolEntry entry_of(const ProtocolModule& described);
+ProtocolEntry entry_of(const modules::ProtocolModule& described);
 
 // What the texts of outputs begin with: the names of their types. Numbers have none.
 template <class... Outputs>
@@ -47,4 +47,4 @@ std::vector<std::string_view> names_of(std::type_identity<Output>) {
   return {};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -6,7 +6,7 @@
 #include "verbs/command/command.hpp"
 #include "verbs/driver/driver.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 class Campaigns {
  public:
@@ -45,4 +45,4 @@ class Campaigns {
   const std::atomic<bool>& stop_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -9,7 +9,7 @@
 #include "verbs/attack/attack_command.hpp"
 #include "verbs/core/explore_command.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 VerbResult empty_result(std::string_view verb, std::string file, std::uint64_t seed) {
   VerbResult result;
@@ -32,7 +32,7 @@ VerbOptions verb_options(const Command& command, const Experiment& experiment, c
   options.quiet = command.quiet;
   options.progress = !command.quiet && isatty(STDERR_FILENO) != 0;
   options.stop = &stop;
-  options.ranks = ranks();
+  options.ranks = experiment::ranks();
   options.runs = command.runs;
   options.effort = command.effort;
   // Other steps need time too.
@@ -51,4 +51,4 @@ void refuse_missing_links(const ProtocolEntry& entry, const Experiment& experime
       .fail(fmt::format("expected complete: {} sends to all processes, and only simulate cuts links", entry.name));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -15,9 +15,11 @@
 #include "verbs/command/verb_table.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
-
+namespace parley::targets {
 struct InputKind;
+}  // namespace parley::targets
+
+namespace parley::verbs {
 
 struct Command {
   std::string verb;
@@ -42,7 +44,7 @@ struct Command {
   std::optional<Strength> required;
 
   std::string line;                       // all its words, for a shell
-  const InputKind* kind = nullptr;        // of its file, if that is known
+  const targets::InputKind* kind = nullptr;        // of its file, if that is known
   std::optional<std::string> experiment;  // the text of one that is not in the file
   std::string implied_size;               // if code is named without an experiment
   std::vector<std::string> own_words;     // for a verb with VerbRow::kOwnWords
@@ -75,4 +77,9 @@ VerbOptions verb_options(const Command& command, const Experiment& experiment, c
 // Throws InputError when the topology lacks links that the protocol counts on: only simulation cuts them.
 void refuse_missing_links(const ProtocolEntry& entry, const Experiment& experiment);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs
+
+// Most folders use it.
+namespace parley {
+using verbs::Command;
+}  // namespace parley

@@ -9,7 +9,7 @@
 #include "verbs/attack/attack_instances.hpp"
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // A majority of `n` must be correct, since a protocol may state no resilience.
@@ -25,7 +25,7 @@ bool is_accepted(const Command& command, std::uint64_t n) try {
 }
 
 bool accepts_size(Command& command, std::uint64_t n, std::uint64_t t) {
-  command.experiment = nlohmann::json{{"protocol", user_protocol()}, {"n", n}, {"t", t}}.dump();
+  command.experiment = nlohmann::json{{"protocol", modules::user_protocol()}, {"n", n}, {"t", t}}.dump();
   return is_accepted(command, n);
 }
 
@@ -56,7 +56,7 @@ void imply_experiment(Command& command) {
     while (n <= kLargest && !accepts_size(command, n, 1)) ++n;
     if (n > kLargest) accepts_size(command, 4, 1);  // the verb says what is wrong with it
     if (const auto beside = command.source.parent_path() / "experiment.json"; exists(beside, absent))
-      note_build(beside.string() + " is used only if the command names it or its folder");
+      modules::note_build(beside.string() + " is used only if the command names it or its folder");
   }
 }
 
@@ -66,21 +66,22 @@ void note_implied_size(Command& command) {
   command.implied_size = fmt::format("n = {}, t = {}", document["n"].dump(), document["t"].dump());
   if (command.quiet) return;
   const bool is_one_size = document["n"].is_number_unsigned() && document["t"].is_number_unsigned();
-  note_build(fmt::format("checking {} with {}{}{}", user_protocol(), command.implied_size,
-                         command.experiment ? "" : " from " + command.files.front().string(),
-                         is_one_size ? hint_at_larger_size(command) : ""));
+  modules::note_build(fmt::format("checking {} with {}{}{}", modules::user_protocol(), command.implied_size,
+                                  command.experiment ? "" : " from " + command.files.front().string(),
+                                  is_one_size ? hint_at_larger_size(command) : ""));
 }
 
 nlohmann::json document_of(const Command& command) {
   const std::filesystem::path& file = command.files.front();
   if (file.string().ends_with(".trace.jsonl")) return experiment_of(command).document;
-  return read_document(command.experiment ? *command.experiment : read_file(file), file, command.settings);
+  return experiment::read_document(command.experiment ? *command.experiment : support::read_file(file), file,
+                                   command.settings);
 }
 
 Experiment experiment_of(const Command& command) {
   const std::filesystem::path& file = command.files.front();
-  return command.experiment ? parse_experiment_text(*command.experiment, file, command.settings)
-                            : read_experiment(file, command.settings);
+  return command.experiment ? experiment::parse_experiment_text(*command.experiment, file, command.settings)
+                            : experiment::read_experiment(file, command.settings);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

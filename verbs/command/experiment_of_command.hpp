@@ -3,7 +3,7 @@
 
 #include "verbs/command/command.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // For code that is named alone: the experiment.json of a folder, or else the smallest size that has a fault.
 // REQUIRES: --source is loaded.
@@ -15,4 +15,4 @@ void note_implied_size(Command& command);
 nlohmann::json document_of(const Command& command);
 Experiment experiment_of(const Command& command);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,20 +8,20 @@
 #include "verbs/sweep/run_sweep.hpp"
 #include "verbs/sweep/sweep_command.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 std::vector<SweepPoint> read_instances(const Command& command) {
   const std::filesystem::path& file = command.files.front();
   std::vector<SweepPoint> points;
   if (command.verb_has(VerbRow::kCampaign) && !file.string().ends_with(".trace.jsonl")) {
     const nlohmann::json document = document_of(command);
-    if (is_quantas(document)) refuse_sweep(Place(document, file.string()));
+    if (experiment::is_quantas(document)) experiment::refuse_sweep(Place(document, file.string()));
     points = parse_sweep(document, file);
     for (SweepPoint& point : points) {
       std::vector<std::string> pinned = command.settings;
       for (const auto* swept : {&point.at, &point.with})
         for (const auto& [path, unused] : *swept) pinned.push_back(path);
-      point.experiment = with_pins(std::move(point.experiment), pinned);
+      point.experiment = experiment::with_pins(std::move(point.experiment), pinned);
     }
   } else {
     points.emplace_back().experiment = experiment_of(command);
@@ -36,4 +36,4 @@ std::vector<SweepPoint> read_instances(const Command& command) {
   return points;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

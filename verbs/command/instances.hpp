@@ -4,9 +4,9 @@
 #include "verbs/command/command.hpp"
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Only `attack` takes sweeps. Anything else is one point at no path. Throws InputError.
 std::vector<SweepPoint> read_instances(const Command& command);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

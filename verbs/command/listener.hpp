@@ -7,7 +7,7 @@
 
 #include "verbs/command/campaigns.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Shows how a cluster stands: the status of each process, the seconds since its start, and the kills so far.
 using ClusterWatch = std::function<void(const std::vector<nlohmann::json>&, double, std::uint32_t)>;
@@ -58,4 +58,9 @@ struct VerbCall {
   VerbCall with(const Command& other) const { return {other, stop, listener}; }
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs
+
+// Most folders use it.
+namespace parley {
+using verbs::VerbCall;
+}  // namespace parley

@@ -15,7 +15,7 @@
 #include "verbs/core/hosted.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 class JobDigest {
@@ -23,25 +23,29 @@ class JobDigest {
   void add(const Experiment& experiment) {
     nlohmann::json document = experiment.document;
     for (const char* remark : {"description", "$schema"}) document.erase(remark);
-    document = with_digests_of_files(document, [&](const std::string& file) { return once(file, digest_of_file); });
-    experiments_.push_back(digest_of({document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)}));
+    document = modules::with_digests_of_files(
+        document, [&](const std::string& file) { return once(file, modules::digest_of_file); });
+    experiments_.push_back(
+        modules::digest_of({document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)}));
     if (experiment.is_plain) return;
-    const void* code = experiment.is_study ? static_cast<const void*>(find_study(experiment).name.data())
-                                           : loaded_module(find_protocol(experiment).name).table;
+    const void* code = experiment.is_study ? static_cast<const void*>(modules::find_study(experiment).name.data())
+                                           : modules::loaded_module(find_protocol(experiment).name).table;
     if (const HostedProtocol* hosted = hosted_protocol(); hosted != nullptr && hosted->module->table == code)
       return modules_.push_back(hosted->code);
-    if (Dl_info module{}; dladdr(code, &module) != 0) modules_.push_back(once(module.dli_fname, digest_of_module));
+    if (Dl_info module{}; dladdr(code, &module) != 0)
+      modules_.push_back(once(module.dli_fname, modules::digest_of_module));
   }
 
   void compare() const {
-    require_same_file("Parley's library", installation().library);
+    require_same_file("Parley's library", modules::installation().library);
     require_same_file("the program", "/proc/self/exe");
-    require_same_text("the experiment or a file that it names", digest_of(experiments_));
-    require_same_text("the protocol's code or its compiler", digest_of(modules_));
+    require_same_text("the experiment or a file that it names", modules::digest_of(experiments_));
+    require_same_text("the protocol's code or its compiler", modules::digest_of(modules_));
   }
 
   std::map<std::string, std::string> parts() const {
-    return {{"the experiment", digest_of(experiments_)}, {"the protocol's code", digest_of(modules_)}};
+    return {{"the experiment", modules::digest_of(experiments_)},
+            {"the protocol's code", modules::digest_of(modules_)}};
   }
 
  private:
@@ -65,8 +69,8 @@ std::map<std::string, std::string> digests_of_job(const Experiment& experiment) 
 }
 
 void require_same_text(std::string_view what, const std::string& text) {
-  if (ranks() == nullptr) return;
-  const std::vector<std::string> all = ranks()->gather(text);
+  if (experiment::ranks() == nullptr) return;
+  const std::vector<std::string> all = experiment::ranks()->gather(text);
   for (std::size_t rank = 1; rank < all.size(); ++rank)
     if (all[rank] != all[0])
       throw EnvironmentError(fmt::format("MPI ranks 0 and {} differ in {} ('{}' and '{}'); give every rank the same",
@@ -74,23 +78,25 @@ void require_same_text(std::string_view what, const std::string& text) {
 }
 
 void require_same_file(std::string_view what, const std::filesystem::path& file) {
-  if (ranks() != nullptr) require_same_text(what, on_all_ranks([&] { return digest_of_file(file); }));
+  if (experiment::ranks() != nullptr)
+    require_same_text(what, experiment::on_all_ranks([&] { return modules::digest_of_file(file); }));
 }
 
 void require_same_job(const Experiment& experiment, bool uses_probe) {
-  if (ranks() == nullptr) return;
+  if (experiment::ranks() == nullptr) return;
   JobDigest job;
-  on_all_ranks([&] { return job.add(experiment), true; });
+  experiment::on_all_ranks([&] { return job.add(experiment), true; });
   job.compare();
   if (!uses_probe || experiment.is_plain || experiment.is_study) return;
-  const bool has_probe = on_all_ranks([&] { return probe_of(experiment.protocol).probe != nullptr; });
+  const bool has_probe =
+      experiment::on_all_ranks([&] { return modules::probe_of(experiment.protocol).probe != nullptr; });
   require_same_text("the instrumented build", has_probe ? "present" : "missing");
 }
 
 void require_same_job(const std::vector<SweepPoint>& points) {
-  if (ranks() == nullptr) return;
+  if (experiment::ranks() == nullptr) return;
   JobDigest job;
-  on_all_ranks([&] {
+  experiment::on_all_ranks([&] {
     for (const SweepPoint& point : points) job.add(point.experiment);
     return true;
   });
@@ -98,4 +104,4 @@ void require_same_job(const std::vector<SweepPoint>& points) {
   require_same_text("the kind of experiment", points.front().at.empty() ? "single" : "sweep");
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -10,7 +10,7 @@
 
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 void require_same_text(std::string_view what, const std::string& text);
 void require_same_file(std::string_view what, const std::filesystem::path& file);
@@ -22,4 +22,4 @@ void require_same_job(const std::vector<SweepPoint>& points);
 // Of the experiment and of its module, by what people call them. This one is not collective.
 std::map<std::string, std::string> digests_of_job(const Experiment& experiment);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

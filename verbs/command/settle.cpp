@@ -9,7 +9,7 @@
 #include "verbs/attack/attack_command.hpp"
 #include "verbs/command/verb_table.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // One experiment serves all verbs, so its file may hold anything. A setting on the command line is meant for this verb.
@@ -32,7 +32,7 @@ void note_unread_settings(const Command& command, VerbResult& result) {
   if (kAll.find(verb) == std::string_view::npos || command.files.empty() || !command.own<AttackCommand>().from.empty())
     return;
   for (const std::string& setting : command.settings) {
-    const std::string path = path_of_setting(setting);
+    const std::string path = experiment::path_of_setting(setting);
     // A section that is set as a whole is read if any part of it is.
     bool is_read = true;
     for (const auto& [start, readers] : kReaders) {
@@ -41,7 +41,8 @@ void note_unread_settings(const Command& command, VerbResult& result) {
       is_read = readers.find(verb) != std::string_view::npos;
       if (is_under || is_read) break;
     }
-    if (!is_read) add_ignored_setting(fmt::format("--set {} has no effect on {}", path, command.verb), result);
+    if (!is_read)
+      experiment::add_ignored_setting(fmt::format("--set {} has no effect on {}", path, command.verb), result);
   }
 }
 
@@ -51,19 +52,19 @@ void settle_result(const Command& command, VerbResult& result) {
   if (!command.line.empty()) result.details["command"] = command.line;
   note_unread_settings(command, result);
   const char* const limit = verb_row(result.verb).limit;
-  if (limit != nullptr && !result.verdicts.empty() && scope_of(result).limits.empty())
-    add_scope({{}, {}, {{"engine", limit}}}, result);
-  if (!command.implied_size.empty()) add_scope({{}, {}, {{"implied_size", command.implied_size}}}, result);
+  if (limit != nullptr && !result.verdicts.empty() && experiment::scope_of(result).limits.empty())
+    experiment::add_scope({{}, {}, {{"engine", limit}}}, result);
+  if (!command.implied_size.empty()) experiment::add_scope({{}, {}, {{"implied_size", command.implied_size}}}, result);
   if (verb_row(result.verb).has(VerbRow::kMakesRuns))
-    if (const std::string trusted = trusted_of_handlers(); !trusted.empty() && !result.verdicts.empty())
-      add_scope({{}, {}, {{"pure_handlers", trusted}}}, result);
-  if (!command.required || exit_status(result) != kExitHolds) return;
-  const std::optional<Strength> earned = strength_of(result);
+    if (const std::string trusted = modules::trusted_of_handlers(); !trusted.empty() && !result.verdicts.empty())
+      experiment::add_scope({{}, {}, {{"pure_handlers", trusted}}}, result);
+  if (!command.required || experiment::exit_status(result) != experiment::kExitHolds) return;
+  const std::optional<Strength> earned = experiment::strength_of(result);
   if (earned >= command.required) return;
-  result.verdicts.push_back(unknown_verdict(
-      "required_strength", VerdictReason::kTooWeak,
+  result.verdicts.push_back(experiment::unknown_verdict(
+      "required_strength", experiment::VerdictReason::kTooWeak,
       fmt::format("--require asks for {}, but {}", strength_name(*command.required),
                   earned ? fmt::format("the result is only {}", strength_name(*earned)) : "nothing was checked")));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 using enum VerbRow::Trait;
@@ -51,4 +51,4 @@ VerbRow verb_row(std::string_view name) {
   return row == std::end(kVerbRows) ? VerbRow() : *row;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct VerbRow {
   enum Trait : std::uint16_t {
@@ -36,4 +36,4 @@ struct VerbRow {
 // A row without traits for any other word.
 VerbRow verb_row(std::string_view name);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -3,10 +3,10 @@
 
 #include <filesystem>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct ConformCommand {
   std::filesystem::path model;  // empty: the protocol's own
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

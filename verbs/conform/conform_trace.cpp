@@ -17,7 +17,7 @@
 #include "verbs/conform/own_automaton.hpp"
 #include "verbs/replay/read_traces.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -31,7 +31,7 @@ std::optional<ProcessSet> faulty_in(const world::Trace& trace, const Experiment&
     for (const faults::ByzantineFault& fault : experiment.faults.byzantine) faulty.insert(fault.process);
     return faulty;
   }
-  const ProtocolFacts& facts = loaded_module(entry.name).table->facts;
+  const ProtocolFacts& facts = modules::loaded_module(entry.name).table->facts;
   ProcessSet forgetful;
   if (!entry.has_durable && (trace.engine != "attack" || experiment.attack.crashes == 0))
     for (const world::TraceStep& step : trace.steps)
@@ -146,8 +146,8 @@ VerbResult conform_first_order(const Command& command, const world::Trace& trace
   const Experiment experiment = experiment_of(trace, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   check_processes(trace, experiment, entry);
-  return plugin<FirstOrderEngines>().check_trace(
+  return modules::plugin<FirstOrderEngines>().check_trace(
       experiment, trace, read_mapped_model(entry.name, command.own<ConformCommand>().model, command.source), &stop);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -11,7 +11,7 @@
 #include "verbs/command/command.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Throws InputError, at the line, when the trace speaks of another protocol than its experiment, or of processes that
 // its instance has not.
@@ -26,4 +26,4 @@ VerbResult conform_trace(const world::Trace& trace, const std::string& file, con
 VerbResult conform_first_order(const Command& command, const world::Trace& trace, const std::string& file,
                                const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -7,7 +7,7 @@
 #include "experiment/interrupt.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 bool promises_progress(const Formula& formula, bool positive = true) {
@@ -23,7 +23,7 @@ bool promises_progress(const Formula& formula, bool positive = true) {
 
 parley::Deadline standing_deadline() {
   constexpr double kSeconds = 30;
-  const std::optional<double> left = seconds_left();
+  const std::optional<double> left = experiment::seconds_left();
   return deadline_after(left ? *left / 2 : kSeconds);
 }
 
@@ -32,7 +32,7 @@ std::string proof_gap(const std::string& property, Verdict verdict, const std::s
 }
 
 ModelStanding prove_safety(const ThresholdAutomaton& automaton, unsigned threads, const std::atomic<bool>& stop) {
-  const StopRelay relay(stop);
+  const experiment::StopRelay relay(stop);
   VerifyOptions options{.threads = threads, .end = standing_deadline(), .stop = relay.token()};
   for (const Specification& specification : automaton.specifications)
     if (!promises_progress(specification.formula)) options.specs.push_back(specification.name);
@@ -59,4 +59,4 @@ VerbResult with_standing(VerbResult result, const ModelStanding& standing) {
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -10,7 +10,7 @@
 #include "experiment/result.hpp"
 #include "models/automata/threshold_automaton.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct ModelStanding {
   std::string file;
@@ -29,4 +29,4 @@ ModelStanding prove_safety(const ThresholdAutomaton& automaton, unsigned threads
 // Adds the metric `model_proved`, and the standing to the note of a `conformance` that holds.
 VerbResult with_standing(VerbResult result, const ModelStanding& standing);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

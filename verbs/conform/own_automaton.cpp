@@ -11,7 +11,7 @@
 #include "verbs/conform/proof.hpp"
 #include "verbs/verify/model_file.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 std::set<std::string> mapped_automata_in(const std::filesystem::path& folder, const ProtocolEntry& entry) {
@@ -34,7 +34,7 @@ std::filesystem::path own_automaton(const ProtocolEntry& entry, const std::files
     throw InputError(entry.name, "", "expected a protocol with a mapping to a model; " + advice_on_mapping(entry.name));
   std::set<std::string> files = mapped_automata_in(
       std::filesystem::is_regular_file(source) ? std::filesystem::absolute(source).parent_path() : source, entry);
-  if (files.empty()) files = mapped_automata_in(installation().data / "models", entry);
+  if (files.empty()) files = mapped_automata_in(modules::installation().data / "models", entry);
   if (files.size() == 1) return *files.begin();
   throw InputError("command line", "--model",
                    files.empty()
@@ -42,4 +42,4 @@ std::filesystem::path own_automaton(const ProtocolEntry& entry, const std::files
                        : fmt::format("is required: {} is mapped to {}", entry.name, fmt::join(files, " and ")));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

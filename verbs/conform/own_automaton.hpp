@@ -5,9 +5,9 @@
 
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Searches the folder of `source` (--source), then the built-in models. Throws InputError unless it finds exactly one.
 std::filesystem::path own_automaton(const ProtocolEntry& entry, const std::filesystem::path& source);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -11,7 +11,7 @@
 #include "verbs/conform/first_order/plugin.hpp"
 #include "verbs/core/hosted.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // The rest of all lines that begin with `label`, joined by spaces.
@@ -29,7 +29,7 @@ std::string labelled_text(const std::string& text, std::string_view label) {
 }  // namespace
 
 std::optional<Proof> proof_of(std::string_view protocol, const std::filesystem::path& source) {
-  std::filesystem::path folder = source.empty() ? installation().data / "models/first_order" : source;
+  std::filesystem::path folder = source.empty() ? modules::installation().data / "models/first_order" : source;
   if (std::filesystem::is_regular_file(folder)) folder = std::filesystem::absolute(folder).parent_path();
   std::set<std::filesystem::path> files;
   std::error_code missing;
@@ -48,11 +48,11 @@ std::optional<Proof> proof_of(std::string_view protocol, const std::filesystem::
 }
 
 const Refinement* refinement_of(std::string_view protocol) {
-  return loaded_module(protocol).refinement;
+  return modules::loaded_module(protocol).refinement;
 }
 
 std::string advice_on_mapping(std::string_view protocol) {
-  const ProtocolModule& loaded = loaded_module(protocol);
+  const modules::ProtocolModule& loaded = modules::loaded_module(protocol);
   if (const HostedProtocol* hosted = hosted_protocol(); hosted != nullptr && hosted->module == &loaded)
     return "such mappings are written in C++. To check this code against a TLA+ specification, run parley conform "
            "EXPERIMENT.json --source FILE --tla SPEC.tla, which writes a mapping to complete; see docs/tla.md";
@@ -72,8 +72,9 @@ MappedModel read_mapped_model(std::string_view protocol, std::filesystem::path f
   if (file.empty())
     throw InputError("--model", "",
                      fmt::format("expected a model; no .pyv file has the line `# Protocol: {}`", protocol));
-  return {refinement, plugin<FirstOrderEngines>().executable(plugin<FirstOrderEngines>().read(read_model_text(file), file.string()),
-                                               file.string(), refinement->orders)};
+  return {refinement, modules::plugin<FirstOrderEngines>().executable(
+                          modules::plugin<FirstOrderEngines>().read(read_model_text(file), file.string()),
+                          file.string(), refinement->orders)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

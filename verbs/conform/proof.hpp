@@ -9,7 +9,7 @@
 #include "checker/conform/first_order/executable_model.hpp"
 #include "models/refinements/refinement.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct Proof {
   std::filesystem::path file;
@@ -35,4 +35,4 @@ struct MappedModel {
 MappedModel read_mapped_model(std::string_view protocol, std::filesystem::path file,
                               const std::filesystem::path& source);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

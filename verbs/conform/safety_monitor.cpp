@@ -7,7 +7,7 @@
 #include "net/world/replay.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 std::vector<PropertyVerdict> safety_findings(const Experiment& experiment, const world::Trace& trace) {
   const ProtocolEntry& entry = find_protocol(experiment);
@@ -21,7 +21,7 @@ std::vector<PropertyVerdict> safety_findings(const Experiment& experiment, const
     const std::string departure = fmt::format("this code departs from the run at step {}; see parley replay", step);
     if (kind_of(trace.violation) == PropertyKind::kAlways)
       return {{trace.violation, Verdict::kViolated, replayed.seconds, "as recorded; " + departure}};
-    return {unknown_verdict("safety", VerdictReason::kNotChecked, departure, replayed.seconds)};
+    return {experiment::unknown_verdict("safety", experiment::VerdictReason::kNotChecked, departure, replayed.seconds)};
   }
   // All steps happened as recorded, so a failed `replay` is about the header's claims. The other verdicts that are no
   // numbered property, on handlers that fail and on the clients' history, are safety properties too.
@@ -49,4 +49,4 @@ VerbResult with_safety_findings(VerbResult result, const Experiment& experiment,
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

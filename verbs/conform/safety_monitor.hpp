@@ -8,7 +8,7 @@
 #include "experiment/result.hpp"
 #include "net/world/trace.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Replays the trace. Gives a verdict for each safety property of `experiment` that it violates, or one `unknown` if the
 // code departs from the trace, so that the monitor cannot see all of it. Empty for a safe run.
@@ -17,4 +17,4 @@ std::vector<PropertyVerdict> safety_findings(const Experiment& experiment, const
 // Adds them to a result whose first verdict is `conformance`. That no longer holds if there are any.
 VerbResult with_safety_findings(VerbResult result, const Experiment& experiment, const world::Trace& trace);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

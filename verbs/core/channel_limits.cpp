@@ -5,11 +5,11 @@
 #include "modules/parameters_in_effect.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 VerbResult with_channel_limits(const Experiment& experiment, VerbResult result) {
-  if (!routes_over_channels(experiment.place())) return result;
-  const nlohmann::json parameters = parameters_in_effect(experiment);
+  if (!experiment::routes_over_channels(experiment.place())) return result;
+  const nlohmann::json parameters = modules::parameters_in_effect(experiment);
   const bool may_be_late = !parameters.value("timely", true);
   world::Scope scope;
   scope.limit("late_answers", may_be_late && !experiment.document.contains("properties"),
@@ -27,8 +27,8 @@ VerbResult with_channel_limits(const Experiment& experiment, VerbResult result) 
     scope.limit("dust", parameters.value(nlohmann::json::json_pointer("/commitments/dust_limit"), 0.0) > 0,
                 "dust that is burnt counts as paid and not as a loss");
   }
-  if (!scope.limits.empty()) add_scope(scope, result);
+  if (!scope.limits.empty()) experiment::add_scope(scope, result);
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,9 +4,9 @@
 #include "experiment/experiment.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // A simulation has counted what was forgiven. For any other result, the limits say what the parameters allow.
 VerbResult with_channel_limits(const Experiment& experiment, VerbResult result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

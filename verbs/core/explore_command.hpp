@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct ExploreCommand {
   bool symmetry = false;
@@ -22,4 +22,4 @@ struct ExploreCommand {
   std::uint16_t port = 0;  // of --serve; 0: any that is free
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -9,33 +9,40 @@
 
 #include "modules/plugin.hpp"
 
-namespace parley::cli {
-
+namespace parley::experiment {
 struct Experiment;
-struct ProtocolEntry;
-struct ProtocolModule;
 struct VerbResult;
+}  // namespace parley::experiment
+
+namespace parley::modules {
+struct ProtocolModule;
+}  // namespace parley::modules
+
+namespace parley::verbs {
+
+struct ProtocolEntry;
 
 struct HostedProtocol {
-  const ProtocolModule* module = nullptr;
+  const modules::ProtocolModule* module = nullptr;
   std::string code;  // changes whenever the program's source does
   // Makes the verbs of this entry confirm their results.
   void (*guard)(ProtocolEntry&) = nullptr;
   // Replays each finding in a fresh process, and adds what is trusted to the scope. Throws InputError.
-  void (*confirm)(VerbResult&) = nullptr;
+  void (*confirm)(experiment::VerbResult&) = nullptr;
   // At the next handler, the program's debugger replaces this process.
   void (*debug_next_step)() = nullptr;
   // Before a real node starts. Throws InputError if the protocol is only for tests, and no launcher has started it.
   void (*prepare_node)(bool is_launched) = nullptr;
   std::vector<std::string> files = {};  // that the program needs beside itself, relative to its folder
   // Starts a process that runs the handlers on symbolic values (checker/derive/remote.hpp). Null if there is none.
-  std::function<std::optional<std::string>(const std::string&)> (*run_symbolically)(const Experiment&) = nullptr;
+  std::function<std::optional<std::string>(const std::string&)> (*run_symbolically)(const experiment::Experiment&) =
+      nullptr;
 };
 
 // Starts the program and reads its schema. A process hosts at most one protocol. Throws InputError.
 HostedProtocol host_protocol(const std::filesystem::path& file);
 
-struct HostedPlugin : Plugin {
+struct HostedPlugin : modules::Plugin {
   static constexpr const char* kName = "hosted";
   decltype(&host_protocol) host = host_protocol;
 };
@@ -46,4 +53,4 @@ void keep_hosted(const HostedProtocol& hosted, const std::filesystem::path& file
 // Null unless --source has named one.
 const HostedProtocol* hosted_protocol();
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -13,7 +13,7 @@
 #include "support/lenient_json.hpp"
 #include "verbs/core/strategy_acts.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 struct TimedFault {
@@ -76,7 +76,7 @@ void add_struck_scope(bool has_acted, const std::set<TimedFault::Kind>& struck, 
               "the planned crashes", "crashes");
   scope.fault("pauses", struck.contains(Kind::kPause), "the planned pauses", "pauses");
   scope.fault("partitions", struck.contains(Kind::kPartition), "the planned partitions", "partitions");
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
 }
 
 // Without /deploy/shape, real links are as they are. Faults that are planned by time have their own lines.
@@ -88,10 +88,10 @@ void add_link_settings(const Experiment& experiment, VerbResult& result) {
   world::Scope scope;
   scope.fault("links", experiment.deploy.shape && !names.empty(), fmt::to_string(fmt::join(names, ", ")),
               "added delay and loss");
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   if (!experiment.deploy.shape && !names.empty())
-    add_ignored_setting(fmt::format("{} had no effect: set /deploy/shape for real links", fmt::join(names, " and ")),
-                        result);
+    experiment::add_ignored_setting(
+        fmt::format("{} had no effect: set /deploy/shape for real links", fmt::join(names, " and ")), result);
 }
 
 // Searches choose their own faults, and a counterexample ends early on purpose.
@@ -155,7 +155,7 @@ class RecordedLives {
 
 }  // namespace
 
-MissedFaultTally::MissedFaultTally(const Experiment& experiment) : experiment_(&experiment) {
+verbs::MissedFaultTally(const Experiment& experiment) : experiment_(&experiment) {
   for (const TimedFault& fault : timed_faults(experiment)) ended_before_[fault.tick] = 0;
 }
 
@@ -192,7 +192,7 @@ void MissedFaultTally::report(VerbResult& result) const {
           missed.push_back(fmt::format("{} in {} of {} runs", missed_strategy(fault, layer), dormant_.at(bit), runs_));
       });
   add_faults_awaiting_restart(experiment_->faults, {}, missed);  // a plan cannot restart a process with strategies
-  add_missed_faults(missed, result);
+  experiment::add_missed_faults(missed, result);
   add_struck_scope(report_acts(*experiment_, acts_, result), struck, result);
 }
 
@@ -204,7 +204,7 @@ void report_faults_missing_from(const Experiment& experiment, const world::Trace
   for (const TimedFault& fault : timed_faults(experiment))
     if (trace.engine == "node" ? !lives.account_for(fault) : fault.tick > last_tick)
       missed.push_back(fault.text() + " did not happen, as far as the trace shows");
-  add_missed_faults(missed, result);
+  experiment::add_missed_faults(missed, result);
 }
 
 void report_dormant_stops(const Experiment& experiment, const world::Trace& trace, std::uint64_t dormant,
@@ -221,7 +221,7 @@ void report_dormant_stops(const Experiment& experiment, const world::Trace& trac
                             missed.push_back(missed_strategy(fault, layer));
                         });
   add_faults_awaiting_restart(experiment.faults, restarted, missed);
-  add_missed_faults(missed, result);
+  experiment::add_missed_faults(missed, result);
 }
 
 void report_faults_missed_by_cluster(const Experiment& experiment, const world::Trace& trace, double seconds,
@@ -250,16 +250,17 @@ void report_faults_missed_by_cluster(const Experiment& experiment, const world::
     missed.push_back(fmt::format(
         "{} restarts did not happen, as far as the trace shows: /churn may kill a process again before its first step",
         kills - lives_ended));
-  add_missed_faults(missed, result);
+  experiment::add_missed_faults(missed, result);
   add_struck_scope(has_acted, struck, result);
   add_link_settings(experiment, result);
 }
 
 void report_armed_kills(const Experiment& experiment, const std::vector<std::size_t>& armed, VerbResult& result) {
   for (const std::size_t kill : armed)
-    add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",
-                                   experiment.deploy.kills[kill].on_output)},
-                      result);
+    experiment::add_missed_faults(
+        {fmt::format("the kill planned after {} did not happen: no process emitted that output",
+                     experiment.deploy.kills[kill].on_output)},
+        result);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

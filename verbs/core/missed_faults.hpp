@@ -8,7 +8,7 @@
 #include "experiment/result.hpp"
 #include "net/sim/run_result.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // For simulated runs.
 class MissedFaultTally {
@@ -43,4 +43,4 @@ void report_faults_missed_by_cluster(const Experiment& experiment, const world::
 // `armed` are the entries of /deploy/kills that nothing triggered.
 void report_armed_kills(const Experiment& experiment, const std::vector<std::size_t>& armed, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -7,13 +7,13 @@
 #include "modules/module.hpp"
 #include "net/tcp/signed_types.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 bool makes_up_messages(const Experiment& experiment, AdversaryOf search, const ProtocolFacts& facts) {
   if (search == AdversaryOf::kExplore)
     return experiment.explore.faulty ? *experiment.explore.faulty > 0 : !experiment.faults.byzantine.empty();
-  const AttackSection& section = experiment.attack;
+  const experiment::AttackSection& section = experiment.attack;
   if (section.faulty.value_or(experiment.t) + section.faulty_clients + section.hostile_faulty == 0) return false;
   if (section.strategies.empty()) return facts.tolerates_byzantine;
   return !std::ranges::all_of(section.strategies, [](std::string_view name) {
@@ -24,7 +24,7 @@ bool makes_up_messages(const Experiment& experiment, AdversaryOf search, const P
 }  // namespace
 
 VerbResult require_whole_enums(const Experiment& experiment, AdversaryOf search, VerbResult result) {
-  const ProtocolTable& table = *loaded_module(experiment.protocol).table;
+  const ProtocolTable& table = *modules::loaded_module(experiment.protocol).table;
   if (!makes_up_messages(experiment, search, table.facts)) return result;
   std::set<std::string> gaps;
   for (const reflect::Type* type : tcp::types_within({table.values[value_slot::kMessage].type, nullptr}))
@@ -37,10 +37,10 @@ VerbResult require_whole_enums(const Experiment& experiment, AdversaryOf search,
     // A witness stands, like a counterexample.
     if (gaps.empty() || verdict.verdict != (is_sometimes ? Verdict::kViolated : Verdict::kHolds)) continue;
     verdict.verdict = Verdict::kUnknown;
-    verdict.reason = VerdictReason::kNone;
+    verdict.reason = experiment::VerdictReason::kNone;
     verdict.note = fmt::to_string(fmt::join(gaps, "; "));
   }
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,11 +4,11 @@
 #include "experiment/experiment.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 enum class AdversaryOf : std::uint8_t { kExplore, kAttack };
 
 // Turns `holds` into `unknown` if that search of the experiment has such an adversary.
 VerbResult require_whole_enums(const Experiment& experiment, AdversaryOf search, VerbResult result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -21,11 +21,17 @@
 #include "net/world/trace.hpp"
 #include "verbs/core/explore_command.hpp"
 
-namespace parley::cli {
-
+namespace parley::experiment {
 class Ranks;
-struct AttackControl;
+}  // namespace parley::experiment
+
+namespace parley::modules {
 struct ProtocolModule;
+}  // namespace parley::modules
+
+namespace parley::verbs {
+
+struct AttackControl;
 
 inline constexpr double kDefaultEffort = 10;
 
@@ -36,7 +42,7 @@ struct VerbOptions : ExploreCommand {
   bool quiet = false;
   bool progress = false;                    // a progress line on stderr
   const std::atomic<bool>* stop = nullptr;  // set by Ctrl-C and by the timeout
-  Ranks* ranks = nullptr;                   // simulate, explore: those that share the work; null: it alone
+  experiment::Ranks* ranks = nullptr;                   // simulate, explore: those that share the work; null: it alone
 
   std::optional<std::uint64_t> runs;            // simulate --runs, attack --budget
   bool sample_trace = true;                     // simulate: the first run is kept where none violates anything
@@ -81,7 +87,7 @@ struct ProtocolEntry {
 };
 
 // Makes a protocol that is linked into the program known. It replaces a built-in one of the same name.
-const ProtocolEntry& register_module(const ProtocolModule& described);
+const ProtocolEntry& register_module(const modules::ProtocolModule& described);
 
 // Null if there is none.
 const ProtocolEntry* protocol_named(std::string_view name);
@@ -92,4 +98,10 @@ const std::vector<ProtocolEntry>& registry();
 // Throws InputError at /protocol, naming the known ones.
 const ProtocolEntry& find_protocol(const Experiment& experiment);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs
+
+// Most folders use these.
+namespace parley {
+using verbs::ProtocolEntry;
+using verbs::VerbOptions;
+}  // namespace parley

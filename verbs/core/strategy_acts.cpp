@@ -5,7 +5,7 @@
 
 #include "experiment/evidence.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 std::string title_of_strategy(const faults::StrategySpec& spec) {
@@ -54,8 +54,8 @@ bool report_acts(const Experiment& experiment, const faults::ActsByStrategy& all
     }
   }
   for (const auto& [title, acts] : totals) result.lines.push_back(line_of_acts(title, acts));
-  add_missed_faults(missed, result);
+  experiment::add_missed_faults(missed, result);
   return has_uncounted || !totals.empty();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

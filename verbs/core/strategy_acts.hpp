@@ -5,11 +5,11 @@
 #include "experiment/result.hpp"
 #include "faults/acts.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Adds the member `strategies`, a line for each kind of strategy that acted, and a missed fault for each that did not.
 // Returns whether any acted. Processes from `counted` on had nobody who counted for them.
 bool report_acts(const Experiment& experiment, const faults::ActsByStrategy& all, VerbResult& result,
                  std::uint32_t counted = UINT32_MAX);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -22,7 +22,7 @@ class Driver {
   Driver(const Route& route, const Plan& plan, Journal& journal, Recorder& recorder)
       : route_(route), plan_(plan), journal_(journal), recorder_(recorder), groups_(route, plan, journal, recorder) {}
 
-  cli::VerbResult run() {
+  VerbResult run() {
     journal_.feature_name = route_.features;
     journal_.verdicts.clear();
     if (journal_.is_complete) ending_ = plan_.budget.nearest_limit(journal_.of_budget);
@@ -47,15 +47,15 @@ class Driver {
     }
     spend({});
     journal_.is_complete = uses_up_budget(*ending_);
-    cli::VerbResult result = result_of(route_, plan_, journal_, *ending_);
+    VerbResult result = result_of(route_, plan_, journal_, *ending_);
     if (!failure.empty()) result.lines.push_back("the campaign ended at an error: " + failure);
     world::Scope scope;
     scope.limit("suspects", suspects_.repeats() > 0,
                 fmt::format("long waits that looked like a confirmed stall, and were not played to their end: {}",
                             suspects_.repeats()));
-    add_scope(scope, result);
-    result.seconds = steady_seconds() - begun_;
-    journal_.verdicts = findings_to_json(result)["verdicts"];
+    experiment::add_scope(scope, result);
+    result.seconds = support::steady_seconds() - begun_;
+    journal_.verdicts = experiment::findings_to_json(result)["verdicts"];
     return result;
   }
 
@@ -67,7 +67,7 @@ class Driver {
   }
 
   void spend(Spent more) {
-    const double now = steady_seconds();
+    const double now = support::steady_seconds();
     more.seconds = now - std::exchange(counted_until_, now);
     journal_.total = journal_.total + more;
     journal_.of_budget = journal_.of_budget + more;
@@ -89,7 +89,7 @@ class Driver {
     if (on_any_rank(plan_.budget.share_of(journal_.of_budget) >= 1))
       return plan_.budget.nearest_limit(journal_.of_budget);
     if (on_any_rank(plan_.stop != nullptr && *plan_.stop)) return Ending::kInterrupt;
-    if (on_any_rank(plan_.max_memory_mib && cli::peak_rss_bytes() >> 20 > *plan_.max_memory_mib))
+    if (on_any_rank(plan_.max_memory_mib && experiment::peak_rss_bytes() >> 20 > *plan_.max_memory_mib))
       return Ending::kMemory;
     if (on_any_rank(has_overrun())) return Ending::kCpuCap;
     return std::nullopt;
@@ -98,7 +98,7 @@ class Driver {
   // Effort leaves out most of the time that findings take, as when a handler hangs.
   bool has_overrun(double most = kMostOverrun) const {
     return plan_.budget.effort &&
-           cpu_seconds_with_children() - cpu_begun_ > most * *plan_.budget.effort + kGraceSeconds;
+           support::cpu_seconds_with_children() - cpu_begun_ > most * *plan_.budget.effort + kGraceSeconds;
   }
 
   Job job_of(std::uint64_t number) const {
@@ -152,7 +152,7 @@ class Driver {
       parallel_for(own.size(), route_.threads, [&](std::uint64_t at) { own[at] = route_.run(job_of(first + at)); });
       return std::move(own);
     };
-    const auto all = exchange(plan_.ranks == nullptr ? make_runs() : cli::on_all_ranks(make_runs));
+    const auto all = exchange(plan_.ranks == nullptr ? make_runs() : experiment::on_all_ranks(make_runs));
     for (unsigned owner = 0; owner < all.size(); ++owner)
       for (const Batch& batch : all[owner])
         if (!ending_) take(batch, owner);
@@ -203,7 +203,7 @@ class Driver {
     double next_look = 0;
     std::optional<Ending> cut;
     const auto is_over = [&] {
-      const double now = steady_seconds();
+      const double now = support::steady_seconds();
       const double seconds = journal_.of_budget.seconds + now - counted_until_;
       if (plan_.stop != nullptr && *plan_.stop) cut = Ending::kInterrupt;
       if (!cut && plan_.budget.seconds && seconds > *plan_.budget.seconds + kGraceSeconds) cut = Ending::kTime;
@@ -243,8 +243,8 @@ class Driver {
   Suspects suspects_{groups_, journal_};
   bool has_open_suspect_ = false;  // a limit has ended its confirmation
   std::uint64_t first_job_ = journal_.next_job;
-  double begun_ = steady_seconds();
-  double cpu_begun_ = cpu_seconds_with_children();
+  double begun_ = support::steady_seconds();
+  double cpu_begun_ = support::cpu_seconds_with_children();
   double counted_until_ = begun_;
   std::optional<Ending> ending_;
   std::map<std::string, std::uint64_t> repeats_;  // by property
@@ -253,26 +253,26 @@ class Driver {
 
 class MemoryRecorder final : public Recorder {
  public:
-  bool save(Group& group, const cli::VerbResult& shown) override {
+  bool save(Group& group, const VerbResult& shown) override {
     kept[group.stem] = shown;
     return true;
   }
   void discard(const Group& draft) override { kept.erase(draft.stem); }
   void note(const Journal& /*journal*/, const Group* /*news*/) override {}
 
-  std::map<std::string, cli::VerbResult> kept;
+  std::map<std::string, VerbResult> kept;
 };
 
 }  // namespace
 
-cli::VerbResult run_campaign(const Route& route, const Plan& plan, Journal& journal, Recorder& recorder) {
+VerbResult run_campaign(const Route& route, const Plan& plan, Journal& journal, Recorder& recorder) {
   return Driver(route, plan, journal, recorder).run();
 }
 
-cli::VerbResult run_in_memory(const Route& route, const Plan& plan) {
+VerbResult run_in_memory(const Route& route, const Plan& plan) {
   Journal journal;
   MemoryRecorder recorder;
-  cli::VerbResult result = run_campaign(route, plan, journal, recorder);
+  VerbResult result = run_campaign(route, plan, journal, recorder);
   for (const Group& group : journal.groups) {
     if (!group.is_violation) continue;  // callers take every trace for a counterexample
     std::ranges::move(recorder.kept[group.stem].traces, std::back_inserter(result.traces));

@@ -14,7 +14,7 @@ struct Plan {
   std::vector<Cause> known = {};
   std::optional<std::uint64_t> max_memory_mib = {};
   const std::atomic<bool>* stop = nullptr;
-  cli::Ranks* ranks = nullptr;
+  experiment::Ranks* ranks = nullptr;
 };
 
 // Where a campaign's findings and progress go. Only the first rank's is called.
@@ -23,7 +23,7 @@ class Recorder {
   virtual ~Recorder() = default;
 
   // Replaces the files of the group. Returns whether they are stored.
-  virtual bool save(Group& group, const cli::VerbResult& shown) = 0;
+  virtual bool save(Group& group, const VerbResult& shown) = 0;
   // For the files of a run whose shrunk form has been saved under another name, or is nothing new.
   virtual void discard(const Group& draft) = 0;
   // The journal has changed. If a group has been saved, that is `news`.
@@ -32,9 +32,9 @@ class Recorder {
 
 // Continues the journal until the plan ends the campaign. The result has no traces or files, and no verb, file or seed.
 // Throws what the route throws, unless there is a finding to report.
-cli::VerbResult run_campaign(const Route& route, const Plan& plan, Journal& journal, Recorder& recorder);
+VerbResult run_campaign(const Route& route, const Plan& plan, Journal& journal, Recorder& recorder);
 
 // The same from the start, with the traces and files in the result.
-cli::VerbResult run_in_memory(const Route& route, const Plan& plan);
+VerbResult run_in_memory(const Route& route, const Plan& plan);
 
 }  // namespace parley::driver

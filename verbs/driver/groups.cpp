@@ -7,11 +7,11 @@ namespace {
 
 // A verdict points to the first group that violates its property. Its note must be of that group's saved run, and not
 // of the run before it was shrunk.
-void describe_saved_run(Group& group, const cli::VerbResult& shown, Journal& journal) {
+void describe_saved_run(Group& group, const VerbResult& shown, Journal& journal) {
   if (group.is_known || shown.verdicts.empty()) return;
   for (Tally& tally : journal.tallies) {
     const std::string& property = tally.violation.property;
-    const auto saved = std::ranges::find_if(shown.verdicts, [&](const cli::PropertyVerdict& one) {
+    const auto saved = std::ranges::find_if(shown.verdicts, [&](const PropertyVerdict& one) {
       return one.property == property && one.verdict == Verdict::kViolated;
     });
     if (saved != shown.verdicts.end()) group.violated.insert(property);
@@ -57,7 +57,7 @@ bool Groups::is_familiar(const Cause& cause) const {
 
 // A known finding is new if it also violates a property that the list does not name.
 void Groups::name_unlisted_property(const Batch& batch, Cause& cause) const {
-  for (const cli::PropertyVerdict& one : batch.result.verdicts)
+  for (const PropertyVerdict& one : batch.result.verdicts)
     if (one.verdict == Verdict::kViolated && is_known({cause}) &&
         std::ranges::count(plan_.known, one.property, &Cause::property) == 0)
       cause.property = one.property;
@@ -96,7 +96,7 @@ Group Groups::new_group(const Example& example, std::string stem) const {
 Batch Groups::from_owner(unsigned owner, const std::function<Batch()>& make) const {
   if (plan_.ranks == nullptr) return make();
   const bool owns = plan_.ranks->rank() == owner;
-  Batch own = cli::on_all_ranks([&] { return owns ? make() : Batch{}; });
+  Batch own = experiment::on_all_ranks([&] { return owns ? make() : Batch{}; });
   const std::string told = plan_.ranks->gather(owns ? encode_batches({own}) : "")[owner];
   return owns ? std::move(own) : std::move(decode_batches(told).front());
 }
@@ -104,7 +104,7 @@ Batch Groups::from_owner(unsigned owner, const std::function<Batch()>& make) con
 void Groups::save(Group& group, const Example& example, unsigned owner) {
   const auto present = [&] { return Batch{example.present(group.stem)}; };
   if (owner == 0 && !records()) return;
-  const cli::VerbResult shown = (owner == 0 ? present() : from_owner(owner, present)).result;
+  const VerbResult shown = (owner == 0 ? present() : from_owner(owner, present)).result;
   if (!records()) return;
   group.lines = shown.lines;
   if (group.is_shrunk && group.is_violation) {
@@ -196,7 +196,7 @@ bool Groups::add(const Batch& batch, unsigned owner) {
   const std::optional<Group> draft = take_draft();
   bool is_news = false;
   Group& group = place(example, draft, is_news);
-  for (const cli::PropertyVerdict& verdict : batch.result.verdicts)
+  for (const PropertyVerdict& verdict : batch.result.verdicts)
     if (verdict.verdict == Verdict::kViolated) group.violated.insert(verdict.property);
   if (is_news) save(group, example, owner);
   // If its shrinking was interrupted, the run may yet have another cause.

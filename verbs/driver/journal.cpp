@@ -6,12 +6,12 @@
 #include "support/json_text.hpp"
 #include "support/place.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PropertyVerdict, property, verdict, seconds, note, reason)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(KeptFile, name, text)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(experiment::KeptFile, name, text)
 
-}  // namespace parley::cli
+}  // namespace parley::verbs
 
 namespace parley::driver {
 
@@ -29,28 +29,28 @@ namespace {
 constexpr const char* kJournalMark = "parley_campaign";
 
 // A journal may come from elsewhere, and a campaign writes and removes the files that it names.
-void check_groups(const faults::Place& groups) {
-  for (const faults::Place& group : groups.elements()) {
-    std::vector<faults::Place> names = group.require("files").elements();
+void check_groups(const support::Place& groups) {
+  for (const support::Place& group : groups.elements()) {
+    std::vector<support::Place> names = group.require("files").elements();
     names.push_back(group.require("stem"));
-    for (const faults::Place& name : names)
+    for (const support::Place& name : names)
       if (name.text().find('/') != std::string::npos) name.fail("expected the name of a file in this folder");
-    if (const faults::Place explanation = group.require("explanation"); !explanation.json().is_null())
+    if (const support::Place explanation = group.require("explanation"); !explanation.json().is_null())
       explanation.require("text").text();
   }
 }
 
-void check_results(const faults::Place& journal) {
-  for (const faults::Place& tally : journal.require("tallies").elements())
+void check_results(const support::Place& journal) {
+  for (const support::Place& tally : journal.require("tallies").elements())
     for (const char* name : {"violation", "other"}) {
       tally.require(name).require("verdict").whole(0, 2);
-      tally.require(name).require("reason").whole(0, cli::kReasonNames.size() - 1);
+      tally.require(name).require("reason").whole(0, experiment::kReasonNames.size() - 1);
     }
-  for (const faults::Place& verdict : journal.require("verdicts").elements()) verdict.members();
+  for (const support::Place& verdict : journal.require("verdicts").elements()) verdict.members();
   journal.require("details").members();
   if (const auto scope = journal.require("details").find("scope"))
     for (const char* part : {"faults_on", "faults_off", "limits"})
-      for (const faults::Place& item : scope->require(part).elements())
+      for (const support::Place& item : scope->require(part).elements())
         for (const char* name : {"name", "text"}) item.require(name).text();
 }
 
@@ -72,12 +72,12 @@ void Journal::add_features(const Features& reached) {
 std::string journal_text(const Journal& journal) {
   nlohmann::json object = journal;
   object[kJournalMark] = 1;
-  return faults::write_json(object) + '\n';
+  return support::write_json(object) + '\n';
 }
 
 Journal parse_journal(std::string_view text, const std::string& file) {
-  const nlohmann::json object = faults::parse_json(text, file);
-  const faults::Place place(object, file);
+  const nlohmann::json object = support::parse_json(text, file);
+  const support::Place place(object, file);
   if (place.require(kJournalMark).whole(1) != 1) place.fail_at(kJournalMark, "expected version 1; use a newer Parley");
   check_groups(place.require("groups"));
   check_results(place);
@@ -88,9 +88,9 @@ Journal parse_journal(std::string_view text, const std::string& file) {
   }
 }
 
-std::vector<cli::KeptFile> files_of(const cli::VerbResult& result) {
-  std::vector<cli::KeptFile> files;
-  for (const cli::KeptTrace& kept : result.traces) {
+std::vector<experiment::KeptFile> files_of(const VerbResult& result) {
+  std::vector<experiment::KeptFile> files;
+  for (const experiment::KeptTrace& kept : result.traces) {
     std::ostringstream text;
     world::print_trace(kept.trace, text);
     files.push_back({kept.name, std::move(text).str()});
@@ -114,7 +114,7 @@ std::string encode_batches(const std::vector<Batch>& batches) {
     if (ending) object["ending"] = *ending;
     if (example) object[example->is_violation ? "violation" : "undecided"] = example->cause;
   }
-  return faults::write_json(list);
+  return support::write_json(list);
 }
 
 std::vector<Batch> decode_batches(const std::string& text) {

@@ -28,9 +28,9 @@ struct Group {
 
 // What the batches have said of one property.
 struct Tally {
-  cli::PropertyVerdict violation;  // the first, if `violations` is not 0
-  cli::PropertyVerdict other;      // the weightiest of the rest
-  std::uint64_t violations = 0;    // batches
+  PropertyVerdict violation;     // the first, if `violations` is not 0
+  PropertyVerdict other;         // the weightiest of the rest
+  std::uint64_t violations = 0;  // batches
   std::uint64_t undecided = 0;
   std::uint64_t holding_runs = 0;
 };
@@ -75,6 +75,6 @@ Journal parse_journal(std::string_view text, const std::string& file);
 // For other ranks. An example keeps only its cause, and a trace becomes a file.
 std::string encode_batches(const std::vector<Batch>& batches);
 std::vector<Batch> decode_batches(const std::string& text);
-std::vector<cli::KeptFile> files_of(const cli::VerbResult& result);
+std::vector<experiment::KeptFile> files_of(const VerbResult& result);
 
 }  // namespace parley::driver

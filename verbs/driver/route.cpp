@@ -5,9 +5,9 @@
 
 namespace parley::driver {
 
-const cli::PropertyVerdict* first_undecided(const std::vector<cli::PropertyVerdict>& verdicts) {
-  for (const cli::PropertyVerdict& one : verdicts)
-    if (gravity_of(one, cli::MergedParts::kSamples) == cli::Gravity::kUndecided) return &one;
+const PropertyVerdict* first_undecided(const std::vector<PropertyVerdict>& verdicts) {
+  for (const PropertyVerdict& one : verdicts)
+    if (experiment::gravity_of(one, experiment::MergedParts::kSamples) == experiment::Gravity::kUndecided) return &one;
   return nullptr;
 }
 

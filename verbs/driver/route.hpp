@@ -17,7 +17,7 @@ struct Example {
   bool is_violation = true;  // else it is undecided
   // The traces and files, whose names begin with `stem`, and the lines that tell of them. Without a trace, the fact
   // `replay` is the command that makes the run again.
-  std::function<cli::VerbResult(const std::string& stem)> present = {};
+  std::function<VerbResult(const std::string& stem)> present = {};
   std::function<Example()> shrink = {};  // empty: it has been shrunk
 };
 
@@ -43,8 +43,8 @@ struct Job {
 
 // What came of a job.
 struct Batch {
-  cli::VerbResult result = {};  // verdicts, metrics, lines and details, with the scope
-  Spent spent = {};             // the driver measures the seconds
+  VerbResult result = {};  // verdicts, metrics, lines and details, with the scope
+  Spent spent = {};        // the driver measures the seconds
   Features features = {};
   std::optional<Example> example = {};
   std::optional<Ending> ending = {};  // of a search, unless it has a finding; of a run, if no other should follow
@@ -63,11 +63,11 @@ struct Route {
   std::set<std::string> separable = {};  // the properties that a job can leave unchecked
   double shrinking_effort = 0;           // of one finding, if batches do not count it
   // Optional. It sees each batch that counts, in order, on every rank.
-  std::function<void(const cli::VerbResult&)> observe = {};
+  std::function<void(const VerbResult&)> observe = {};
 };
 
 // The first verdict that is unknown whatever other runs show, or null.
-const cli::PropertyVerdict* first_undecided(const std::vector<cli::PropertyVerdict>& verdicts);
+const PropertyVerdict* first_undecided(const std::vector<PropertyVerdict>& verdicts);
 
 // Lines of a log that differ only in their values, or after their first words, are one feature.
 std::uint32_t feature_of_line(std::string_view line);

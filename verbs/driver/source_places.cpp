@@ -58,7 +58,7 @@ std::string name_place(const SourcePlace& place) {
 std::string need_of_places(const std::vector<std::string>& names) {
   constexpr std::size_t kShown = 100;
   if (names.empty()) return fmt::format("{}an unknown place", kPlaceNeed);
-  return fmt::format("{}{} ({:.8})", kPlaceNeed, names.front().substr(0, kShown), cli::digest_of(names));
+  return fmt::format("{}{} ({:.8})", kPlaceNeed, names.front().substr(0, kShown), modules::digest_of(names));
 }
 
 }  // namespace parley::driver

@@ -11,23 +11,23 @@
 namespace parley::driver {
 namespace {
 
-using cli::Gravity;
-using cli::PropertyVerdict;
-using cli::VerdictReason;
+using experiment::Gravity;
+using experiment::PropertyVerdict;
+using experiment::VerdictReason;
 
 // In the order of Ending.
 constexpr std::array<std::string_view, 9> kEndingNames{"budget",    "effort",    "time",   "cpu",  "finding",
                                                        "first_run", "interrupt", "memory", "error"};
 
 Gravity weight_of(const PropertyVerdict& verdict) {
-  return gravity_of(verdict, cli::MergedParts::kSamples);
+  return experiment::gravity_of(verdict, experiment::MergedParts::kSamples);
 }
 
 Tally& tally_of(const std::string& property, std::vector<Tally>& tallies) {
   for (Tally& tally : tallies)
     if (tally.other.property == property) return tally;
   return tallies.emplace_back(
-      Tally{{property, Verdict::kViolated}, unknown_verdict(property, VerdictReason::kCutShort, "")});
+      Tally{{property, Verdict::kViolated}, experiment::unknown_verdict(property, VerdictReason::kCutShort, "")});
 }
 
 void add_verdict(PropertyVerdict verdict, const Batch& batch, Journal& journal) {
@@ -58,11 +58,11 @@ void add_metric(const std::string& name, double value, std::map<std::string, dou
 
 // `first` prevails, but a limit that either names stays.
 nlohmann::json merged_details(const nlohmann::json& first, const nlohmann::json& second) {
-  cli::VerbResult merged;
+  VerbResult merged;
   merged.details = second.is_null() ? nlohmann::json::object() : second;
-  const world::Scope scope = scope_of(merged);
+  const world::Scope scope = experiment::scope_of(merged);
   if (!first.is_null()) merged.details.update(first);
-  add_scope(scope, merged);
+  experiment::add_scope(scope, merged);
   return std::move(merged.details);
 }
 
@@ -131,12 +131,13 @@ PropertyVerdict verdict_of(const Tally& tally, const Route& route, const Journal
     verdict.note = fmt::format("in {} of {} runs: {}", tally.undecided, journal.total.runs, verdict.note);
   if (verdict.verdict != Verdict::kHolds || verdict.reason == VerdictReason::kWitnessed) return verdict;
   const std::string sampled = "not broken in " + counted(tally.holding_runs, "run");
-  if (cuts_short(ending)) return unknown_verdict(verdict.property, VerdictReason::kCutShort, sampled, verdict.seconds);
+  if (cuts_short(ending))
+    return experiment::unknown_verdict(verdict.property, VerdictReason::kCutShort, sampled, verdict.seconds);
   if (journal.batches > 1 && verdict.reason == VerdictReason::kSampled) verdict.note = sampled;
   return verdict;
 }
 
-void add_groups(const Plan& plan, const Journal& journal, cli::VerbResult& result) {
+void add_groups(const Plan& plan, const Journal& journal, VerbResult& result) {
   const auto findings = std::ranges::count_if(journal.groups, &Group::is_violation);
   result.metrics["findings"] = static_cast<double>(findings);
   for (const Group& group : journal.groups) {
@@ -170,7 +171,7 @@ Ending ending_named(std::string_view name) {
 
 void add_batch(const Route& route, const Batch& batch, Journal& journal) {
   constexpr std::size_t kMostLines = 30;
-  const cli::VerbResult& result = batch.result;
+  const VerbResult& result = batch.result;
   for (const PropertyVerdict& verdict : result.verdicts) add_verdict(verdict, batch, journal);
   for (const auto& [name, value] : result.metrics) add_metric(name, value, journal.metrics);
   journal.facts.insert(result.facts.begin(), result.facts.end());
@@ -194,8 +195,8 @@ void add_batch(const Route& route, const Batch& batch, Journal& journal) {
   ++journal.batches;
 }
 
-cli::VerbResult result_of(const Route& route, const Plan& plan, const Journal& journal, Ending ending) {
-  cli::VerbResult result;
+VerbResult result_of(const Route& route, const Plan& plan, const Journal& journal, Ending ending) {
+  VerbResult result;
   result.metrics = journal.metrics;
   result.facts = journal.facts;
   const double runs = result.metrics["runs"] = static_cast<double>(journal.total.runs);
@@ -203,9 +204,9 @@ cli::VerbResult result_of(const Route& route, const Plan& plan, const Journal& j
   if (route.is_search && plan.keeps_going) result.metrics["campaigns"] = static_cast<double>(journal.batches);
   for (const Tally& tally : tallies_with_groups(journal))
     result.verdicts.push_back(verdict_of(tally, route, journal, ending));
-  if (result.verdicts.empty() || (cuts_short(ending) && exit_status(result) == cli::kExitHolds))
-    result.verdicts.push_back(unknown_verdict("runs_complete", VerdictReason::kCutShort,
-                                              runs == 0 ? "stopped before the first run ended" : "stopped early"));
+  if (result.verdicts.empty() || (cuts_short(ending) && experiment::exit_status(result) == experiment::kExitHolds))
+    result.verdicts.push_back(experiment::unknown_verdict(
+        "runs_complete", VerdictReason::kCutShort, runs == 0 ? "stopped before the first run ended" : "stopped early"));
   add_groups(plan, journal, result);
   if (route.is_search && plan.keeps_going && journal.batches > 1 && !journal.lines.empty())
     result.lines.emplace_back("the search began again after each finding; what follows is from its longest part");
@@ -220,9 +221,9 @@ cli::VerbResult result_of(const Route& route, const Plan& plan, const Journal& j
   own.limit("groups", journal.ungrouped > 0,
             fmt::format("{} findings were not kept, beyond {} causes for one property", journal.ungrouped,
                         Journal::kMostGroups));
-  add_scope(own, result);
+  experiment::add_scope(own, result);
   result.details = merged_details(result.details, journal.details);
-  forget_gaps_with_verdicts(result);
+  experiment::forget_gaps_with_verdicts(result);
   return result;
 }
 

@@ -8,7 +8,7 @@ namespace parley::driver {
 // Its verdicts, metrics, lines and scope.
 void add_batch(const Route& route, const Batch& batch, Journal& journal);
 
-cli::VerbResult result_of(const Route& route, const Plan& plan, const Journal& journal, Ending ending);
+VerbResult result_of(const Route& route, const Plan& plan, const Journal& journal, Ending ending);
 
 // By the name of the first limit in a scope.
 Ending ending_named(std::string_view name);

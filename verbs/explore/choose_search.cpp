@@ -15,7 +15,7 @@
 #include "verbs/explore/mute_adversary.hpp"
 #include "verbs/explore/search_scope.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 class SearchChoice {
@@ -24,7 +24,7 @@ class SearchChoice {
       : experiment_(std::move(experiment)),
         verb_(verb),
         config_(config),
-        settings_(schedule_settings(experiment_)),
+        settings_(experiment::schedule_settings(experiment_)),
         options_(explore_options(experiment_, verb, config.table().facts.properties)) {
     // With lists of one vote, the adversary could show no certificate, and any check of one would "hold".
     const auto example = Erased::Message::default_of(config.table());
@@ -49,11 +49,12 @@ class SearchChoice {
     note_short_lists(result);
     note_unused_seals(result);
     note_system_randomness(result);
-    if (experiment_.attack.extensions.gossip && std::ranges::any_of(result.traces, &KeptTrace::counterexample))
+    if (experiment_.attack.extensions.gossip &&
+        std::ranges::any_of(result.traces, &experiment::KeptTrace::counterexample))
       result.lines.emplace_back("explore does not assume attack/gossip, so a message may reach only some servers");
     if (!options_.cuts_steps && options_.crashes > 0 && config_.table().facts.has_durable)
       result.lines.emplace_back("the adopted search has no crashes inside a step; start a new one to cover them");
-    const auto is_untimely = [&](const KeptTrace& kept) {
+    const auto is_untimely = [&](const experiment::KeptTrace& kept) {
       return kept.counterexample && explore::schedules::needs_early_timer(config_, kept.trace);
     };
     if (!settings_.is_timed && std::ranges::any_of(result.traces, is_untimely))
@@ -68,14 +69,16 @@ class SearchChoice {
     const std::uint32_t firings = options_.timer_firings;
     if (!config_.table().facts.has_timers || firings == explore::ExploreOptions::kUnlimited) return;
     for (PropertyVerdict& verdict : result.verdicts)
-      if (is_untested(verdict) && result.metrics["cuts"] > 0)
+      if (experiment::is_untested(verdict) && result.metrics["cuts"] > 0)
         verdict.note += fmt::format("; explore/timer_firings={} {}", firings,
                                     firings == 0 ? "lets no timer fire" : "may be too few");
   }
 
   // A plain list of signatures may be a batch or a certificate, and only the user knows which.
   void note_short_lists(VerbResult& result) const {
-    if (options_.byzantine.empty() || options_.max_sequence > 1 || exit_status(result) != kExitHolds) return;
+    if (options_.byzantine.empty() || options_.max_sequence > 1 ||
+        experiment::exit_status(result) != experiment::kExitHolds)
+      return;
     const auto example = Erased::Message::default_of(config_.table());
     if (config_.table().alphabet == nullptr && tcp::may_hold_signature_lists(example.ref()))
       result.lines.emplace_back(
@@ -85,16 +88,17 @@ class SearchChoice {
   // The alphabet of a full search grows only by signed values, and a protocol's own seals are plain bytes.
   void note_unused_seals(VerbResult& result) const {
     if (options_.byzantine.empty() || config_.table().seal_altered == nullptr || is_bounded_) return;
-    add_scope({{}, {}, {{"seals", "the adversary replayed no seal of a correct process, as attack does"}}}, result);
+    experiment::add_scope({{}, {}, {{"seals", "the adversary replayed no seal of a correct process, as attack does"}}},
+                          result);
     for (PropertyVerdict& verdict : result.verdicts) verdict.strength = std::min(verdict.strength, Strength::kBounded);
   }
 
   static void note_system_randomness(VerbResult& result) {
     const std::string call = first_system_use(SystemUse::kRandomness);
     if (call.empty()) return;
-    add_scope({{}, {}, {{"system_randomness", fmt::format("only a few results of {}", call)}}}, result);
+    experiment::add_scope({{}, {}, {{"system_randomness", fmt::format("only a few results of {}", call)}}}, result);
     for (PropertyVerdict& verdict : result.verdicts) verdict.strength = std::min(verdict.strength, Strength::kBounded);
-    if (std::ranges::any_of(result.traces, &KeptTrace::counterexample))
+    if (std::ranges::any_of(result.traces, &experiment::KeptTrace::counterexample))
       result.lines.push_back(fmt::format("explore lets two results of {} be equal, however unlikely that is", call));
   }
 
@@ -164,7 +168,7 @@ class SearchChoice {
     const explore::Outcome outcome = found.outcome;
     VerbResult result = report(std::move(found));
     result.facts["search"] = "bounded";
-    add_scope({{}, {}, {{"departures", "only runs close to the timely, honest one"}}}, result);
+    experiment::add_scope({{}, {}, {{"departures", "only runs close to the timely, honest one"}}}, result);
     for (PropertyVerdict& verdict : result.verdicts) {
       verdict.strength = std::min(verdict.strength, Strength::kBounded);
       if (verdict.verdict == Verdict::kHolds) verdict.note = "a run of the bounded search satisfies it";
@@ -205,7 +209,7 @@ class SearchChoice {
     const explore::AcceptedMessages accepted = std::exchange(found.accepted, {});
     const bool is_exhausted = found.outcome == explore::Outcome::kExhausted && !is_bounded_;
     VerbResult result = summarise(experiment_, verb_, std::move(found));
-    add_scope(scope, result);
+    experiment::add_scope(scope, result);
     if (is_exhausted) require_heard_adversary(config_, options_, assumptions_, accepted, result);
     return result;
   }
@@ -214,7 +218,7 @@ class SearchChoice {
     VerbResult result = with_scope(std::move(found));
     result.metrics["timer_firings"] = options_.timer_firings;
     if (verb_.symmetry || verb_.reduction || verb_.partial_order)
-      add_ignored_setting("reductions do not apply to a bounded, timed or fifo search", result);
+      experiment::add_ignored_setting("reductions do not apply to a bounded, timed or fifo search", result);
     if (settings_.is_timed) result.facts["timing"] = "timed";
     return result;
   }
@@ -222,7 +226,7 @@ class SearchChoice {
   Experiment experiment_;
   const VerbOptions& verb_;
   const ErasedConfig& config_;
-  ScheduleSettings settings_;
+  experiment::ScheduleSettings settings_;
   explore::ExploreOptions options_;
   explore::schedules::Assumptions assumptions_;
   std::vector<std::string> lines_;
@@ -236,7 +240,7 @@ VerbResult explore_instance(const Experiment& explored, const VerbOptions& verb,
 }
 
 void refuse_timed_or_fifo(const Experiment& experiment) {
-  if (schedule_settings(experiment).is_timed)
+  if (experiment::schedule_settings(experiment).is_timed)
     throw InputError(experiment.file.string(), "/explore/timing", "expected untimed; --serve ignores durations");
   if (experiment.network.fifo)
     throw InputError(experiment.file.string(), "/network/fifo", "expected false; --serve offers every delivery order");
@@ -258,4 +262,4 @@ void note_completed_bound(VerbResult& result) {
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

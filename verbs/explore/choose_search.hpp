@@ -4,7 +4,7 @@
 #include "protocols/core/erased.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // `explored` is Experiment::explored(), and `config` its instance. Throws InputError.
 VerbResult explore_instance(const Experiment& explored, const VerbOptions& verb, const ErasedConfig& config);
@@ -17,4 +17,4 @@ bool is_bounded_result(const VerbResult& result);
 // Says in the undecided verdicts of such a result what was searched.
 void note_completed_bound(VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

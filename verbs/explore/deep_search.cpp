@@ -11,15 +11,15 @@
 #include "support/counted.hpp"
 #include "verbs/explore/choose_search.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 bool wants_deep_search(const Experiment& experiment, const VerbOptions& verb, const VerbResult& result) {
   if (verb.walks == 0U || (verb.stop != nullptr && *verb.stop)) return false;
-  if (std::ranges::any_of(result.traces, &KeptTrace::counterexample)) return false;
-  if (loaded_module(experiment.protocol).table->within_bounds != nullptr) return false;  // campaigns ignore it
+  if (std::ranges::any_of(result.traces, &experiment::KeptTrace::counterexample)) return false;
+  if (modules::loaded_module(experiment.protocol).table->within_bounds != nullptr) return false;  // campaigns ignore it
   if (verb.engine == "random") return true;
-  return is_bounded_result(result) && (verb.walks || !schedule_settings(experiment).max_departures);
+  return is_bounded_result(result) && (verb.walks || !experiment::schedule_settings(experiment).max_departures);
 }
 
 // Liveness is left out: a small instance stalls at its own limits, such as a last view.
@@ -33,9 +33,9 @@ std::vector<std::string> open_safety_properties(const ProtocolEntry& entry, cons
 }
 
 Experiment campaign_of_exploration(const Experiment& experiment, const std::vector<std::string>& properties) {
-  const ExploreSection& budgets = experiment.explore;
-  const ScheduleSettings settings = schedule_settings(experiment);
-  const ErasedConfig config = honest_config<Erased>(experiment.explored());
+  const experiment::ExploreSection& budgets = experiment.explore;
+  const experiment::ScheduleSettings settings = experiment::schedule_settings(experiment);
+  const ErasedConfig config = modules::honest_config<Erased>(experiment.explored());
   const ServerWeights weights = server_weights(config);
   std::uint64_t named = 0;
   for (const faults::ByzantineFault& fault : experiment.faults.byzantine)
@@ -53,12 +53,12 @@ Experiment campaign_of_exploration(const Experiment& experiment, const std::vect
     attack["timing"] = "timed";
     attack["clock_drift"] = settings.clock_drift;
   }
-  return parse_experiment(std::move(document), experiment.file);
+  return experiment::parse_experiment(std::move(document), experiment.file);
 }
 
 // The key of the experiment that rules the run out; empty if none does.
 std::string_view key_against_run(const Experiment& experiment, double timer_firings, const world::Trace& trace) {
-  const ExploreSection& budgets = experiment.explore;
+  const experiment::ExploreSection& budgets = experiment.explore;
   if (trace.experiment.value("n", experiment.n) != experiment.n) return "n";
   for (const std::uint32_t id : trace.faulty)
     if (!budgets.faulty &&
@@ -82,7 +82,7 @@ std::string_view key_against_run(const Experiment& experiment, double timer_firi
   return {};
 }
 
-void adopt_campaign_finding(const Experiment& experiment, KeptTrace kept, VerbResult& result) {
+void adopt_campaign_finding(const Experiment& experiment, experiment::KeptTrace kept, VerbResult& result) {
   const std::string property = kept.trace.violation;
   const auto firings = result.metrics.find("timer_firings");
   const std::string_view key = key_against_run(
@@ -113,8 +113,8 @@ void add_deep_search(const ProtocolEntry& entry, const Experiment& experiment, c
   VerbResult campaign = entry.attack(campaign_of_exploration(experiment, properties), options);
   result.seconds += campaign.seconds;
   result.metrics["campaign_runs"] = campaign.metrics["runs"];
-  for (KeptTrace& kept : campaign.traces)
+  for (experiment::KeptTrace& kept : campaign.traces)
     if (kept.counterexample) adopt_campaign_finding(experiment, std::move(kept), result);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

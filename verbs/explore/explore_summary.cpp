@@ -24,7 +24,7 @@
 #include "support/error.hpp"
 #include "support/streams.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -33,7 +33,7 @@ constexpr std::string_view kNotChecked = "not checked: ";
 // What a search may take unless told otherwise: half of the machine's memory, so that it ends with a verdict of
 // `unknown` before the machine ends it.
 std::uint64_t half_of_memory_mib() {
-  return std::max<std::uint64_t>(memory_bytes() >> 21, 1);
+  return std::max<std::uint64_t>(experiment::memory_bytes() >> 21, 1);
 }
 
 void print_progress(const explore::Progress& progress) {
@@ -75,9 +75,9 @@ void add_metrics(const explore::ExploreResult& found, VerbResult& result) {
 
 // What a checkpoint must agree on: the experiment, the options that change the search, and the program.
 std::uint64_t checkpoint_key(const Experiment& experiment, const VerbOptions& verb) {
-  const std::string text =
-      fmt::format("{} {} {} {}{}", with_digests_of_files(experiment.document).dump(), verb.symmetry, verb.reduction,
-                  code_identity(experiment.protocol), libraries_of_protocol(experiment.protocol));
+  const std::string text = fmt::format("{} {} {} {}{}", modules::with_digests_of_files(experiment.document).dump(),
+                                       verb.symmetry, verb.reduction, modules::code_identity(experiment.protocol),
+                                       modules::libraries_of_protocol(experiment.protocol));
   return explore::fingerprint_bytes(std::as_bytes(std::span(text)));
 }
 
@@ -87,7 +87,7 @@ explore::CheckpointPlan plan_at(const std::filesystem::path& file, const Experim
   const std::uint64_t own = checkpoint_key(experiment, verb);
   const std::uint64_t key = verb.adopt_checkpoint ? explore::stored_key(file).value_or(own) : own;
   if (key != own)
-    complain("warning: adopting " + file.string() +
+    support::complain("warning: adopting " + file.string() +
              " unchecked; the verdicts are valid only if protocol, experiment and options are unchanged");
   return {file, key};
 }
@@ -147,7 +147,7 @@ std::uint64_t liveness_states(const VerbOptions& verb) {
 // search that goes down first must turn back. Others end by themselves, and may be deep.
 std::uint32_t max_depth(const Experiment& experiment, const VerbOptions& verb) {
   constexpr std::uint32_t kDeepestDive = 1'000;
-  const ExploreSection& section = experiment.explore;
+  const experiment::ExploreSection& section = experiment.explore;
   const bool endless = !experiment.is_plain && section.timer_firings == explore::ExploreOptions::kUnlimited;
   if (section.max_depth == 0 && verb.engine == "dfs" && endless) return kDeepestDive;
   return static_cast<std::uint32_t>(section.max_depth);
@@ -195,10 +195,12 @@ Strength strength_of_search(const explore::ExploreResult& found, const VerbOptio
   return is_whole ? Strength::kExhaustive : Strength::kBounded;
 }
 
-VerdictReason reason_of(const explore::ExploreResult& found, const explore::PropertyReport& report) {
+experiment::VerdictReason reason_of(const explore::ExploreResult& found, const explore::PropertyReport& report) {
   if (report.property.kind == PropertyKind::kSometimes && report.verdict != Verdict::kUnknown)
-    return report.verdict == Verdict::kHolds ? VerdictReason::kWitnessed : VerdictReason::kNotWitnessed;
-  return found.outcome == explore::Outcome::kMemory ? VerdictReason::kMemory : VerdictReason::kNone;
+    return report.verdict == Verdict::kHolds ? experiment::VerdictReason::kWitnessed
+                                             : experiment::VerdictReason::kNotWitnessed;
+  return found.outcome == explore::Outcome::kMemory ? experiment::VerdictReason::kMemory
+                                                    : experiment::VerdictReason::kNone;
 }
 
 void add_search_lines(const explore::ExploreResult& found, VerbResult& result) {
@@ -219,7 +221,7 @@ explore::Synchrony synchrony_of(const Experiment& experiment) {
 explore::ExploreOptions explore_options(const Experiment& experiment, const VerbOptions& verb,
                                         std::span<const PropertyInfo> properties) {
   check_partial_order(verb);
-  const ExploreSection& section = experiment.explore;
+  const experiment::ExploreSection& section = experiment.explore;
   explore::ExploreOptions options;
   for (const faults::ByzantineFault& fault : experiment.faults.byzantine) options.byzantine.insert(fault.process);
   options.values = section.values;
@@ -236,9 +238,9 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   options.liveness_states = liveness_states(verb);
   options.synchrony = synchrony_of(experiment);
   options.threads = verb.threads;
-  options.stop_at = options.invariants = wanted_of(experiment, properties);
+  options.stop_at = options.invariants = modules::wanted_of(experiment, properties);
   options.loses_at_crashed = std::ranges::any_of(properties, [&](const PropertyInfo& property) {
-    return is_liveness(property.kind) && is_wanted(experiment, property.name);
+    return is_liveness(property.kind) && modules::is_wanted(experiment, property.name);
   });
   options.symmetry = verb.symmetry;
   options.reduction = verb.reduction;
@@ -275,21 +277,22 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
   result.seed = verb.seed;
   result.seconds = found.seconds + found.liveness.seconds;
   for (const explore::PropertyReport& report : found.properties) {
-    if (!is_wanted(experiment, report.property.name) && report.property.name != kHandlersReturn.name) continue;
+    if (!modules::is_wanted(experiment, report.property.name) && report.property.name != kHandlersReturn.name) continue;
     const bool endless = is_liveness(report.property.kind);
     result.verdicts.push_back({std::string(report.property.name), report.verdict,
                                found.seconds + (endless ? found.liveness.seconds : 0), note_of(found, report)});
     result.verdicts.back().reason = reason_of(found, report);
     result.verdicts.back().strength = strength_of_search(found, verb);
-    require_evidence(report.property, std::ranges::count(found.untested, report.property.name) == 0,
-                     result.verdicts.back());
+    experiment::require_evidence(report.property, std::ranges::count(found.untested, report.property.name) == 0,
+                                 result.verdicts.back());
     keep(experiment, report, result);
   }
   for (const auto& [property, reason] : found.unchecked) {
-    if (!is_wanted(experiment, property.name)) continue;
+    if (!modules::is_wanted(experiment, property.name)) continue;
     const std::string why = reason.empty() ? "the build that began the adopted search may not have had it" : reason;
-    result.verdicts.push_back(unknown_verdict(std::string(property.name), VerdictReason::kNotChecked,
-                                              std::string(kNotChecked) + why, found.seconds));
+    result.verdicts.push_back(experiment::unknown_verdict(std::string(property.name),
+                                                          experiment::VerdictReason::kNotChecked,
+                                                          std::string(kNotChecked) + why, found.seconds));
   }
   add_metrics(found, result);
   add_search_lines(found, result);
@@ -297,14 +300,14 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
   if (found.on_disk) result.metrics["on_disk"] = 1;
   if (!verb.checkpoint.empty() || !verb.spill.empty())
     result.metrics["resumed_at"] = static_cast<double>(found.resumed_at);
-  if (experiment.is_plain) add_scope({{}, {}, {{"instance", "one instance of an abstract model"}}}, result);
+  if (experiment.is_plain) experiment::add_scope({{}, {}, {{"instance", "one instance of an abstract model"}}}, result);
   if (!found.asymmetry.empty()) result.lines.push_back("without symmetry: " + found.asymmetry);
   if (!found.checkpoint_failure.empty()) result.lines.push_back("checkpoint: " + found.checkpoint_failure);
   return result;
 }
 
 bool is_unchecked(const PropertyVerdict& verdict) {
-  return verdict.reason == VerdictReason::kNotChecked;
+  return verdict.reason == experiment::VerdictReason::kNotChecked;
 }
 
 void set_aside_unchecked(const Experiment& experiment, VerbResult& result) {
@@ -317,4 +320,4 @@ void set_aside_unchecked(const Experiment& experiment, VerbResult& result) {
   std::erase_if(result.verdicts, is_unchecked);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,7 +8,7 @@
 #include "experiment/result.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 explore::Synchrony synchrony_of(const Experiment& experiment);
 // `properties` are those of the problem that is explored.
@@ -20,4 +20,4 @@ bool is_unchecked(const PropertyVerdict& verdict);
 // moves it from the verdicts to a line and to `not_checked` in the JSON object; the exit status ignores it.
 void set_aside_unchecked(const Experiment& experiment, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

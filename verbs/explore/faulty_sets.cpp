@@ -18,7 +18,7 @@
 #include "verbs/explore/explore_summary.hpp"
 #include "verbs/explore/promised_faults.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -27,7 +27,7 @@ using FaultySet = std::vector<std::uint32_t>;
 // Those that the protocol's `fallible` leaves out.
 ProcessSet trusted_servers(const Experiment& experiment) {
   if (experiment.is_plain || experiment.is_study) return {};
-  const std::vector<ProcessId> fallible = Erased::fallible(honest_config<Erased>(experiment.explored()));
+  const std::vector<ProcessId> fallible = Erased::fallible(modules::honest_config<Erased>(experiment.explored()));
   ProcessSet trusted = ProcessSet::first(fallible.empty() ? 0 : experiment.n);
   for (const ProcessId id : fallible) trusted.erase(id);
   return trusted;
@@ -38,7 +38,7 @@ ProcessSet trusted_servers(const Experiment& experiment) {
 std::vector<FaultySet> faulty_sets(const Experiment& experiment, std::size_t most) {
   std::vector<std::uint64_t> weights(experiment.n, 1);
   if (const Experiment small = experiment.explored(); small.parameters().has("stake"))
-    std::ranges::copy(server_weights(honest_config<Erased>(small)), weights.begin());
+    std::ranges::copy(server_weights(modules::honest_config<Erased>(small)), weights.begin());
   const ProcessSet trusted = trusted_servers(experiment);
   std::vector<FaultySet> sets;
   FaultySet set;
@@ -93,16 +93,18 @@ void add_search(VerbResult one, VerbResult& all) {
                                                      "walks",
                                                      "walk_steps"};
   keep_common_bound(one, all);
-  add_scope(scope_of(one), all);
-  for (PropertyVerdict& next : one.verdicts) merge_verdict(std::move(next), MergedParts::kSamples, all);
+  experiment::add_scope(experiment::scope_of(one), all);
+  for (PropertyVerdict& next : one.verdicts)
+    experiment::merge_verdict(std::move(next), experiment::MergedParts::kSamples, all);
   for (const auto& [name, value] : one.metrics) {
     double& total = all.metrics[name];
     total = std::ranges::count(kSummed, name) > 0 ? total + value : std::max(total, value);
   }
   all.seconds += one.seconds;
   all.metrics["states_per_second"] = all.seconds > 0 ? all.metrics["states"] / all.seconds : 0;
-  for (KeptTrace& trace : one.traces)
-    if (std::ranges::count(all.traces, trace.name, &KeptTrace::name) == 0) all.traces.push_back(std::move(trace));
+  for (experiment::KeptTrace& trace : one.traces)
+    if (std::ranges::count(all.traces, trace.name, &experiment::KeptTrace::name) == 0)
+      all.traces.push_back(std::move(trace));
   for (std::string& line : one.lines)
     if (std::ranges::count(all.lines, line) == 0) all.lines.push_back(std::move(line));
 }
@@ -110,7 +112,8 @@ void add_search(VerbResult one, VerbResult& all) {
 void leave_undecided(VerbResult& all) {
   all.metrics.erase("departures");
   for (PropertyVerdict& verdict : all.verdicts) {
-    if (verdict.verdict == Verdict::kUnknown || gravity_of(verdict, MergedParts::kSamples) > Gravity::kUndecided)
+    if (verdict.verdict == Verdict::kUnknown ||
+        experiment::gravity_of(verdict, experiment::MergedParts::kSamples) > experiment::Gravity::kUndecided)
       continue;
     verdict = {verdict.property, Verdict::kUnknown, verdict.seconds, "not all faulty sets were searched"};
   }
@@ -118,7 +121,7 @@ void leave_undecided(VerbResult& all) {
 
 void note_smaller_sets(const Experiment& experiment, VerbResult& all) {
   if (*experiment.explore.faulty > 1)
-    add_scope({{}, {}, {{"smaller_sets", "no set between the empty one and the largest ones"}}}, all);
+    experiment::add_scope({{}, {}, {{"smaller_sets", "no set between the empty one and the largest ones"}}}, all);
 }
 
 // A Byzantine process can imitate a correct one only within the alphabet, and its outputs are not checked. So the runs
@@ -131,23 +134,25 @@ void add_search_without_liars(const ProtocolEntry& entry, const Experiment& expe
   VerbResult one = entry.explore(with_liars(experiment, {}), verb);
   const double seen = one.metrics.at("states");
   one.lines = {fmt::format("Byzantine {{}}: {} states", seen)};
-  if (std::ranges::any_of(one.traces, &KeptTrace::counterexample)) {
+  if (std::ranges::any_of(one.traces, &experiment::KeptTrace::counterexample)) {
     one.details.erase("scope");
     return add_search(std::move(one), all);
   }
   all.lines.push_back(one.lines.front());
   all.seconds += one.seconds;
   world::Scope scope;
-  scope.limit("without_byzantine", std::ranges::count(scope_of(one).limits, "outcome", &world::Scope::Item::name) > 0,
+  scope.limit("without_byzantine",
+              std::ranges::count(experiment::scope_of(one).limits, "outcome", &world::Scope::Item::name) > 0,
               fmt::format("only {} states without Byzantine servers", seen));
-  add_scope(scope, all);
+  experiment::add_scope(scope, all);
   for (PropertyVerdict& verdict : all.verdicts)
     if (!scope.limits.empty()) verdict.strength = std::min(verdict.strength, Strength::kBounded);
   note_smaller_sets(experiment, all);
 }
 
 bool has_search_ended(const VerbOptions& verb, const VerbResult& all) {
-  return std::ranges::any_of(all.traces, &KeptTrace::counterexample) || (verb.stop != nullptr && *verb.stop);
+  return std::ranges::any_of(all.traces, &experiment::KeptTrace::counterexample) ||
+         (verb.stop != nullptr && *verb.stop);
 }
 
 // The first `count` of them.
@@ -168,7 +173,7 @@ VerbResult search_sets(const ProtocolEntry& entry, const Experiment& experiment,
 
 void note_trusted_servers(const Experiment& experiment, VerbResult& result) {
   const ProcessSet trusted = trusted_servers(experiment);
-  if (!trusted.empty()) add_scope({{}, {}, {{"fallible", to_text(trusted) + " cannot be faulty"}}}, result);
+  if (!trusted.empty()) experiment::add_scope({{}, {}, {{"fallible", to_text(trusted) + " cannot be faulty"}}}, result);
 }
 
 VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
@@ -184,7 +189,7 @@ VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& expe
   VerbResult all = search_sets(entry, experiment, verb, sets, sets.size());
   if (!has_search_ended(verb, all) && !sets.front().empty() && !is_bounded_result(all))
     add_search_without_liars(entry, experiment, verb, all);
-  forget_gaps_with_verdicts(all);
+  experiment::forget_gaps_with_verdicts(all);
   return all;
 }
 
@@ -194,7 +199,7 @@ VerbResult search_low_bounds_first(const ProtocolEntry& entry, const Experiment&
   VerbOptions quick = verb;
   quick.max_states = kFewStates;
   VerbResult first = search_faulty_sets(entry, experiment, quick);
-  if (std::ranges::any_of(first.traces, &KeptTrace::counterexample)) return first;
+  if (std::ranges::any_of(first.traces, &experiment::KeptTrace::counterexample)) return first;
   VerbResult all = search_faulty_sets(entry, experiment, verb);
   all.seconds += first.seconds;
   if (const auto bound = first.metrics.extract("departures"))
@@ -228,4 +233,4 @@ VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& exp
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

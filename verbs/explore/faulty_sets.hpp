@@ -3,7 +3,7 @@
 
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // One search for each set of so many servers, up to the first that has a counterexample; one search, of the fault
 // plan's liars, where no number is given. Throws InputError when there are too many sets, or options that know one
@@ -13,4 +13,4 @@ VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& exp
 // A short search, in which the first few sets share `verb.max_states`. REQUIRES: that and /explore/faulty are given.
 VerbResult sample_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, VerbOptions verb);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -7,7 +7,7 @@
 #include "protocols/core/no_clock.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // None if that run reaches a step that the explorer does not support.
@@ -60,15 +60,16 @@ void require_heard_adversary(const ErasedConfig& config, const explore::ExploreO
   scope.limit("unsaid", !unsaid.empty(),
               fmt::format("the adversary could make no acceptable {}, which the same process sends when it is correct",
                           fmt::join(unsaid, " or ")));
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   for (PropertyVerdict& verdict : result.verdicts) {
     if (!unsaid.empty()) verdict.strength = std::min(verdict.strength, Strength::kBounded);
-    const bool rests_on_search = verdict.verdict == Verdict::kHolds ? verdict.reason != VerdictReason::kWitnessed
-                                                                    : verdict.reason == VerdictReason::kNotWitnessed;
+    const bool rests_on_search = verdict.verdict == Verdict::kHolds
+                                     ? verdict.reason != experiment::VerdictReason::kWitnessed
+                                     : verdict.reason == experiment::VerdictReason::kNotWitnessed;
     if (mute && rests_on_search)
       verdict = {verdict.property, Verdict::kUnknown, verdict.seconds,
                  fmt::format("the Byzantine p{} could say nothing; set explore/values, or use attack", *mute)};
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

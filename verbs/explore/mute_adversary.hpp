@@ -5,7 +5,7 @@
 #include "checker/explore/schedules/schedules.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Compares what receivers `accepted` in an exhausted search with the run without faults. If a Byzantine process could
 // say only some kinds of what it says there, verdicts are bounded. If it could say nothing, they are unknown.
@@ -13,4 +13,4 @@ void require_heard_adversary(const ErasedConfig& config, const explore::ExploreO
                              const explore::schedules::Assumptions& assumptions,
                              const explore::AcceptedMessages& accepted, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

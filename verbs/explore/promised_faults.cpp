@@ -9,7 +9,7 @@
 #include "support/error.hpp"
 #include "verbs/explore/faulty_sets.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 constexpr std::uint64_t kPromisedStates = 200'000;
@@ -24,9 +24,9 @@ bool names_explored_faults(const nlohmann::json& document) {
 // With the faulty servers of a campaign. The explorer cannot keep to a choice of strategies, so with one they crash.
 Experiment with_promised_faults(Experiment experiment, std::uint64_t faulty) {
   constexpr std::uint64_t kMostCrashes = 255;
-  const AttackSection& attack = experiment.attack;
+  const experiment::AttackSection& attack = experiment.attack;
   if (!attack.properties.empty()) experiment.properties = attack.properties;  // only those are promised under faults
-  if (loaded_module(experiment.protocol).table->facts.tolerates_byzantine && attack.strategies.empty()) {
+  if (modules::loaded_module(experiment.protocol).table->facts.tolerates_byzantine && attack.strategies.empty()) {
     experiment.explore.faulty = faulty;
     experiment.explore.crashes = 0;  // they would exceed t
   } else {
@@ -53,23 +53,23 @@ VerbResult search_promised(const ProtocolEntry& entry, const Experiment& experim
 
 // The faults of the second search, and the limits of both.
 void widen_scope(const VerbResult& second, VerbResult& result) {
-  world::Scope scope = scope_of(second);
+  world::Scope scope = experiment::scope_of(second);
   std::erase_if(scope.limits, [](const world::Scope::Item& limit) { return limit.name == "outcome"; });
-  const world::Scope first = scope_of(result);
+  const world::Scope first = experiment::scope_of(result);
   for (const world::Scope::Item& fault : first.on)
     if (std::erase_if(scope.off, [&](const auto& item) { return item.name == fault.name; }) > 0)
       scope.on.push_back({fault.name, fault.text + ", in a search of its own"});
   result.details.erase("scope");
-  add_scope({{}, {}, first.limits}, result);
-  add_scope(scope, result);
+  experiment::add_scope({{}, {}, first.limits}, result);
+  experiment::add_scope(scope, result);
 }
 
 // Returns whether the second search has confirmed every verdict of the first that holds.
 bool add_promised_verdicts(VerbResult second, VerbResult& result) {
-  const bool has_finding = std::ranges::any_of(second.traces, &KeptTrace::counterexample);
+  const bool has_finding = std::ranges::any_of(second.traces, &experiment::KeptTrace::counterexample);
   bool is_confirmed = true;
   for (PropertyVerdict& verdict : result.verdicts) {
-    if (gravity_of(verdict, MergedParts::kSamples) != Gravity::kHolds) continue;
+    if (experiment::gravity_of(verdict, experiment::MergedParts::kSamples) != experiment::Gravity::kHolds) continue;
     const auto other = std::ranges::find(second.verdicts, verdict.property, &PropertyVerdict::property);
     const bool holds = other != second.verdicts.end() && other->verdict == Verdict::kHolds;
     verdict.strength = std::min(verdict.strength, holds ? other->strength : Strength::kBounded);
@@ -77,8 +77,9 @@ bool add_promised_verdicts(VerbResult second, VerbResult& result) {
     is_confirmed = is_confirmed && holds;
   }
   if (!has_finding) return is_confirmed;
-  for (PropertyVerdict& verdict : second.verdicts) merge_verdict(std::move(verdict), MergedParts::kSamples, result);
-  for (KeptTrace& kept : second.traces)
+  for (PropertyVerdict& verdict : second.verdicts)
+    experiment::merge_verdict(std::move(verdict), experiment::MergedParts::kSamples, result);
+  for (experiment::KeptTrace& kept : second.traces)
     if (kept.counterexample) result.traces.push_back(std::move(kept));
   result.lines.insert(result.lines.end(), second.lines.begin(), second.lines.end());
   return true;
@@ -90,7 +91,7 @@ void try_promised_faults(const ProtocolEntry& entry, const Experiment& experimen
                          VerbResult& result) {
   const std::uint64_t faulty = std::min(experiment.t, experiment.attack.faulty.value_or(experiment.t));
   if (faulty == 0 || names_explored_faults(experiment.document) || (verb.ranks != nullptr && verb.ranks->rank() > 0) ||
-      std::ranges::any_of(result.traces, &KeptTrace::counterexample))
+      std::ranges::any_of(result.traces, &experiment::KeptTrace::counterexample))
     return;
   const Experiment promised = with_promised_faults(experiment, faulty);
   VerbResult second;
@@ -107,19 +108,19 @@ void try_promised_faults(const ProtocolEntry& entry, const Experiment& experimen
     widen_scope(second, result);
   }
   const bool is_cut = std::ranges::count(second.verdicts, Verdict::kUnknown, &PropertyVerdict::verdict) > 0 &&
-                      std::ranges::none_of(second.traces, &KeptTrace::counterexample);
+                      std::ranges::none_of(second.traces, &experiment::KeptTrace::counterexample);
   world::Scope scope;
   scope.limit("promised_faults", !add_promised_verdicts(std::move(second), result) || is_cut,
               fmt::format("the faults of t = {} {} (explore/{}={} asks for a full search)", experiment.t, how,
                           promised.explore.faulty ? "faulty" : "crashes",
                           promised.explore.faulty.value_or(promised.explore.crashes)));
   const auto lies = [](const std::string& strategy) { return strategy != "crash"; };
-  if (loaded_module(experiment.protocol).table->facts.tolerates_byzantine &&
+  if (modules::loaded_module(experiment.protocol).table->facts.tolerates_byzantine &&
       std::ranges::any_of(experiment.attack.strategies, lies)) {
     scope.limit("strategies", true, "faulty servers only crash, since explore cannot keep to attack/strategies");
     for (PropertyVerdict& verdict : result.verdicts) verdict.strength = std::min(verdict.strength, Strength::kBounded);
   }
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -5,7 +5,7 @@
 
 #include "net/tcp/signed_types.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 void add_search_faults(const ErasedConfig& config, const explore::ExploreOptions& options,
@@ -87,4 +87,4 @@ world::Scope search_scope(const ErasedConfig& config, const explore::ExploreOpti
   return scope;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

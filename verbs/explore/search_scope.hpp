@@ -4,9 +4,9 @@
 #include "checker/explore/schedules/schedules.hpp"
 #include "net/world/scope.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 world::Scope search_scope(const ErasedConfig& config, const explore::ExploreOptions& options,
                           const explore::schedules::Assumptions& assumptions, const explore::ExploreResult& found);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -16,7 +16,7 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/replay/read_traces.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 constexpr const char* kTrust = "deterministic_steps";
@@ -28,14 +28,14 @@ std::filesystem::path python_file;
 std::function<std::optional<std::string>(const std::string&)> run_symbolically(const Experiment& experiment) {
   constexpr double kSecondsForReply = 20;  // one has all paths from a state
   const auto child = std::make_shared<hosted::Child>(python_file, 0, "_symbolic.serve");
-  child->send(hosted::config_at(honest_config<Erased>(experiment).value.get()).bytes);
+  child->send(hosted::config_at(modules::honest_config<Erased>(experiment).value.get()).bytes);
   return [child](const std::string& request) {
     child->send(request);
     return child->receive(kSecondsForReply);
   };
 }
 
-void replay_afresh(const KeptTrace& kept) {
+void replay_afresh(const experiment::KeptTrace& kept) {
   hosted::in_fresh_process([&] {
     const VerbResult again = plain_entry.replay(experiment_of(kept.trace, kept.name), kept.trace);
     const auto divergence = std::ranges::find(again.verdicts, "replay", &PropertyVerdict::property);
@@ -46,22 +46,22 @@ void replay_afresh(const KeptTrace& kept) {
 
 void confirm_result(VerbResult& result, hosted::Rechecks rechecks) {
   hosted::require_no_refusal();
-  if (std::ranges::count(scope_of(result).limits, kTrust, &world::Scope::Item::name) > 0) return;
+  if (std::ranges::count(experiment::scope_of(result).limits, kTrust, &world::Scope::Item::name) > 0) return;
   const bool has_merged = hosted::check_merges();
-  for (const KeptTrace& kept : result.traces)
+  for (const experiment::KeptTrace& kept : result.traces)
     if (kept.counterexample) replay_afresh(kept);
   const bool is_campaign = verb_row(result.verb).has(VerbRow::kCampaign);
   if (is_campaign && !result.details.contains("scope")) return;  // it has made no run
   world::Scope scope;
   scope.limit(kTrust, true,
               rechecks == hosted::Rechecks::kAll ? "trusts determinism (each step ran twice)"
-                                         : "trusts determinism (a sample of steps ran twice)");
+                                                 : "trusts determinism (a sample of steps ran twice)");
   scope.limit("fingerprints", has_merged,
               fmt::format("trusts fingerprints (tested by walks of {} steps)", hosted::kStepsPerWalk));
   scope.limit("runtime", !hosted::hosted_schema().limits.empty(), hosted::hosted_schema().limits);
   scope.limit("schedules", hosted::hosted_schema().has_schedules && !is_campaign,
               "one schedule of goroutines or threads within a step, and one order of each map (attack draws others)");
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   if (rechecks == hosted::Rechecks::kAll && hosted::hosted_schema().keeps_nodes && !has_merged)
     result.lines.emplace_back("the nodes have no fingerprint, so each order of their inputs was another state");
 }
@@ -97,12 +97,12 @@ HostedProtocol host_protocol(const std::filesystem::path& file) {
   hosted::start_host(file);
   python_file = absolute(file).lexically_normal();
   const std::string& code = hosted::hosted_schema().code;
-  const ProtocolModule& module = hosted::build_module();
+  const modules::ProtocolModule& module = hosted::build_module();
   if (const faults::ReportedCode* lines =
           hosted::build_reported_code(absolute(file).parent_path() / hosted::hosted_schema().sources))
-    offer_probe(*module.table, *lines);
+    modules::offer_probe(*module.table, *lines);
   return {&module,
-          code.empty() ? std::to_string(hash64(read_file(file))) : code,
+          code.empty() ? std::to_string(hash64(support::read_file(file))) : code,
           &guard_entry,
           [](VerbResult& result) { confirm_result(result, hosted::Rechecks::kSample); },
           &hosted::debug_next_step,
@@ -111,4 +111,4 @@ HostedProtocol host_protocol(const std::filesystem::path& file) {
           file.extension() == ".py" ? &run_symbolically : nullptr};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -16,7 +16,7 @@
 #include "gpu/workload.hpp"
 #include "support/resources.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -178,4 +178,4 @@ VerbResult measure_kernels(unsigned threads, const std::atomic<bool>& stop,
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,15 +8,15 @@
 #include "experiment/result.hpp"
 #include "modules/plugin.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Tells each line as soon as it is known. When stopped, the result is undecided and has what was measured.
 VerbResult measure_kernels(unsigned threads, const std::atomic<bool>& stop,
                            const std::function<void(const std::string&)>& tell);
 
-struct KernelsPlugin : Plugin {
+struct KernelsPlugin : modules::Plugin {
   static constexpr const char* kName = "kernels";
   decltype(&measure_kernels) measure = measure_kernels;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -12,7 +12,7 @@
 #include "verbs/replay/recorded_crash.hpp"
 #include "verbs/replay/replay_summary.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // A process with durable state stays correct through a planned restart.
@@ -21,7 +21,7 @@ bool makes_faulty(const faults::CrashFault& crash, bool has_durable) {
 }
 
 const ProtocolFacts& facts_in(const Experiment& experiment) {
-  return loaded_module(experiment.protocol).table->facts;
+  return modules::loaded_module(experiment.protocol).table->facts;
 }
 
 // The ticks at which a process becomes faulty, and those from which on a uniform monitor ignores one.
@@ -79,7 +79,7 @@ std::optional<std::string> add_safety(const Experiment& experiment, const VerbRe
     const auto verdict = std::ranges::find(result.verdicts, found.property, &PropertyVerdict::property);
     if (property == properties.end() || property->kind != PropertyKind::kAlways || verdict == result.verdicts.end())
       continue;
-    if (found.verdict == Verdict::kHolds && is_untested(*verdict)) *verdict = found;
+    if (found.verdict == Verdict::kHolds && experiment::is_untested(*verdict)) *verdict = found;
     if (found.verdict != Verdict::kViolated || verdict->verdict == Verdict::kViolated) continue;
     *verdict = {found.property, Verdict::kViolated, verdict->seconds, note};
     if (!added) added = found.property;
@@ -92,7 +92,7 @@ using Replay = VerbResult (*)(const Experiment&, const world::Trace&);
 // Of a simulated run, as if no fault were planned from this tick on.
 VerbResult replay_before(std::uint64_t tick, const Experiment& experiment, world::Trace prefix, Replay replay) {
   using Running = faults::Mixed<Erased>;
-  const Running::Config config(honest_config<Erased>(experiment), experiment.faults);
+  const Running::Config config(modules::honest_config<Erased>(experiment), experiment.faults);
   Experiment earlier = experiment;
   earlier.faults = Running::plan_before(config, tick);
   prefix.violation.clear();
@@ -105,7 +105,7 @@ VerbResult replay_before(std::uint64_t tick, const Experiment& experiment, world
 void add_evidence_of_simulation(const Experiment& experiment, const world::Trace& trace, Replay replay,
                                 VerbResult& result) {
   for (const std::uint64_t tick : trusted_ticks(experiment, facts_in(experiment))) {
-    if (std::ranges::none_of(result.verdicts, is_untested)) return;
+    if (std::ranges::none_of(result.verdicts, experiment::is_untested)) return;
     VerbResult found = replay_before(tick, experiment, trace, replay);
     std::erase_if(found.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kHolds; });
     add_safety(experiment, found, "", result);
@@ -174,10 +174,10 @@ EndsOfTrust first_restarts(const Experiment& experiment, const world::Trace& tra
 
 // Those that the plan makes faulty although the protocol assumes that they never are.
 ProcessSet trusted_but_faulty(const Experiment& experiment) {
-  const ProtocolTable& table = *loaded_module(experiment.protocol).table;
+  const ProtocolTable& table = *modules::loaded_module(experiment.protocol).table;
   ProcessSet faulty = faults::discounted(experiment.faults, !table.facts.has_durable);
   if (table.fallible == nullptr || faulty.empty()) return {};
-  const std::vector<ProcessId> fallible = Erased::fallible(honest_config<Erased>(experiment));
+  const std::vector<ProcessId> fallible = Erased::fallible(modules::honest_config<Erased>(experiment));
   if (fallible.empty()) return {};
   for (const ProcessId id : fallible) faulty.erase(id);
   ProcessSet servers;
@@ -195,7 +195,7 @@ void name_limits_of_crashes(const Experiment& experiment, std::size_t crashes, b
               facts_in(experiment).sees_restarted ? "a process counts as correct only until it first leaves"
                                                   : "what a process has output counts only until it first leaves");
   // Real nodes then break the order of effects, which may be all that a violation rests on.
-  const bool is_suspect = exit_status(result) == kExitViolated;
+  const bool is_suspect = experiment::exit_status(result) == experiment::kExitViolated;
   const bool has_crashes = !experiment.faults.crashes.empty() || !experiment.deploy.kills.empty() || experiment.churn;
   scope.limit("shaped_crash", is_suspect && has_crashes && experiment.deploy.shape,
               "a crash also loses the messages that /deploy/shape still delays, which a real link would deliver");
@@ -203,7 +203,7 @@ void name_limits_of_crashes(const Experiment& experiment, std::size_t crashes, b
   scope.limit("disk_crash", is_suspect && std::ranges::any_of(experiment.faults.crashes, is_of_disk),
               "a crash by a disk fault loses all outputs of its step, although the write may survive");
   scope.limit("last_step", !are_dated, "a process that crashes is judged only up to its last step");
-  if (!scope.limits.empty()) add_scope(scope, result);
+  if (!scope.limits.empty()) experiment::add_scope(scope, result);
 }
 
 }  // namespace
@@ -213,14 +213,14 @@ void name_unjudged(std::size_t crashes, VerbResult& result) {
   world::Scope scope;
   scope.limit("before_crashes", true,
               fmt::format("outputs of processes that crash were judged only up to crash number {}", kJudgedCrashes));
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
 }
 
 void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult& result) {
   const bool restarts =
       std::ranges::any_of(experiment.faults.crashes, [](const auto& one) { return one.restart_at_tick.has_value(); }) ||
-      (has_kills &&
-       std::ranges::any_of(experiment.deploy.kills, [](const Kill& one) { return one.restart_after_ms.has_value(); }));
+      (has_kills && std::ranges::any_of(experiment.deploy.kills,
+                                        [](const experiment::Kill& one) { return one.restart_after_ms.has_value(); }));
   const ProtocolFacts& facts = facts_in(experiment);
   world::Scope scope;
   scope.limit("crash_strategy", std::ranges::any_of(experiment.faults.byzantine, faults::only_stops),
@@ -233,13 +233,14 @@ void name_never_correct(const Experiment& experiment, bool has_kills, VerbResult
                           facts.sees_restarted ? "" : ", and its outputs are no longer judged"));
   // Such a monitor may demand an output of everybody.
   const ProcessSet liars = faults::discounted(experiment.faults, false);
-  scope.limit("unseen", facts.sees_restarted && !liars.empty() && exit_status(result) == kExitViolated,
+  scope.limit("unseen",
+              facts.sees_restarted && !liars.empty() && experiment::exit_status(result) == experiment::kExitViolated,
               fmt::format("the monitor gets no output of {}, whose strategies may lie", to_text(liars)));
   const ProcessSet trusted = trusted_but_faulty(experiment);
   scope.limit("trusted", !trusted.empty(),
               fmt::format("the protocol trusts {}, but the plan makes it faulty, so its monitor may miss outputs",
                           to_text(trusted)));
-  if (!scope.limits.empty()) add_scope(scope, result);
+  if (!scope.limits.empty()) experiment::add_scope(scope, result);
 }
 
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
@@ -271,7 +272,7 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   for (const std::uint32_t process : stayed_up) earlier.count_as_correct(process);
   const bool has_recorded_violation = !std::exchange(earlier.trace.violation, {}).empty();  // it may show only earlier
   if (has_recorded_violation || !stayed_up.empty()) result = replay(earlier.experiment, earlier.trace);
-  if (!stayed_up.empty() && exit_status(result) == kExitViolated) keep_prefix(std::nullopt);
+  if (!stayed_up.empty() && experiment::exit_status(result) == experiment::kExitViolated) keep_prefix(std::nullopt);
   const bool are_dated = std::ranges::all_of(crashed, [&](const auto& crash) { return is_dated(trace, crash.first); });
   name_limits_of_crashes(experiment, crashed.size(), are_dated, result);
   EndsOfTrust restarted = first_restarts(experiment, trace, crashed);
@@ -307,8 +308,9 @@ void name_limits_of_trust(const Experiment& experiment, VerbResult& result) {
   name_never_correct(experiment, false, result);
   const char* const churned =
       facts.sees_restarted ? kChurnedAreNotCorrect : "outputs of processes under churn are not judged";
-  if (experiment.churn) add_scope({{}, {}, {{"churn", churned}}}, result);
-  if (experiment.processing || experiment.crypto) add_scope({{}, {}, {{"queued", kOutputsSkipQueue}}}, result);
+  if (experiment.churn) experiment::add_scope({{}, {}, {{"churn", churned}}}, result);
+  if (experiment.processing || experiment.crypto)
+    experiment::add_scope({{}, {}, {{"queued", kOutputsSkipQueue}}}, result);
   const auto [crashes, restarts] = ends_of_trust(experiment, facts);
   name_unjudged(std::max(crashes.size(), restarts.size()), result);
 }
@@ -323,4 +325,4 @@ void cut_before(const Experiment& experiment, const faults::FaultPlan& plan, con
   spell_out_churn(experiment, trace.experiment);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

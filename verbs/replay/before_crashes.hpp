@@ -4,7 +4,7 @@
 
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 inline constexpr std::size_t kJudgedCrashes = 8;  // each costs a monitor, or a replay
 
@@ -41,4 +41,4 @@ void name_limits_of_trust(const Experiment& experiment, VerbResult& result);
 void cut_before(const Experiment& experiment, const faults::FaultPlan& plan, const ProcessSet& correct,
                 std::uint64_t tick, world::Trace& trace);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

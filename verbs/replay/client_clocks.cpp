@@ -7,7 +7,7 @@
 #include "checker/history/linearizability.hpp"
 #include "verbs/replay/clock_bounds.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 using BoundsByTick = std::map<std::pair<std::uint32_t, std::uint64_t>, TimeBounds>;  // by process and tick
@@ -57,4 +57,4 @@ Verdict check_across_clocks(const world::Trace& trace, const history::RegisterHi
   return verdict_of(wide) == Verdict::kViolated ? Verdict::kViolated : Verdict::kUnknown;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

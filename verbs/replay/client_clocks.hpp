@@ -11,9 +11,9 @@
 #include "net/world/trace.hpp"
 #include "protocols/core/verdict.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // REQUIRES: the times in `seen` are ticks of the clients' steps in `trace`.
 Verdict check_across_clocks(const world::Trace& trace, const history::RegisterHistory& seen, std::uint64_t max_steps);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,7 +4,7 @@
 #include <map>
 #include <optional>
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // The steps that one directly depends on.
@@ -83,4 +83,4 @@ void align_steps(world::Trace& trace, FunctionRef<bool(std::uint32_t)> is_refere
   std::ranges::stable_sort(trace.steps, {}, &world::TraceStep::tick);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -12,7 +12,7 @@
 #include "net/world/trace.hpp"
 #include "support/function_ref.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Of one steady clock against another. The kernel slews each by at most 500 parts per million.
 inline constexpr double kMaxDrift = 1e-3;
@@ -32,4 +32,4 @@ std::vector<TimeBounds> bound_steps(const world::Trace& trace, FunctionRef<bool(
 // message arrives before it was sent, and sorts the steps by time. The reference processes keep their ticks.
 void align_steps(world::Trace& trace, FunctionRef<bool(std::uint32_t)> is_reference);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

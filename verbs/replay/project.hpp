@@ -25,15 +25,15 @@ struct parley::ModelMap<parley::Erased> {
 
   static std::vector<Projection> projections(const ErasedConfig& config, const ProcessSet& correct,
                                              const std::vector<StateView<Erased>>& steps) {
-    return cli::loaded_module(config.table().facts.name).projections(config, correct, steps);
+    return parley::modules::loaded_module(config.table().facts.name).projections(config, correct, steps);
   }
   static Erased::State seen(const Erased::State& state) {
-    const auto own = cli::loaded_module(state.table().facts.name).seen;
+    const auto own = parley::modules::loaded_module(state.table().facts.name).seen;
     return own == nullptr ? state : own(state);
   }
 };
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // The state of P in the canonical bytes of one, or of one with its faults. Nothing when they are neither.
 template <Process P>
@@ -113,10 +113,11 @@ class Views {
 
 // Nothing when `stop` is set.
 template <Process P>
-requires HasModelMap<P> std::vector<Projection> project(const Experiment& experiment, const world::Trace& trace,
-                                                        const std::atomic<bool>& stop) {
-  const typename P::Config config = honest_config<P>(experiment);
-  const faults::MixedConfig<P> mixed = mixed_config<P>(experiment);
+requires modules::HasModelMap<P> std::vector<Projection> project(const Experiment& experiment,
+                                                                 const world::Trace& trace,
+                                                                 const std::atomic<bool>& stop) {
+  const typename P::Config config = modules::honest_config<P>(experiment);
+  const faults::MixedConfig<P> mixed = modules::mixed_config<P>(experiment);
   const ProcessSet correct = world::correct_in(trace, process_count(config));
   const std::string file = experiment.file.string();
   std::optional<CarriedOut<P>> carried_out;
@@ -139,4 +140,4 @@ requires HasModelMap<P> std::vector<Projection> project(const Experiment& experi
   return ModelMap<P>::projections(config, correct, views.all());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

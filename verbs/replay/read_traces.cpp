@@ -14,7 +14,7 @@
 #include "support/error.hpp"
 #include "verbs/replay/recorded_crash.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -129,7 +129,7 @@ FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
 }
 
 Experiment experiment_of(const world::Trace& trace, const std::filesystem::path& file) try {
-  Experiment experiment = parse_experiment(trace.experiment, file);
+  Experiment experiment = experiment::parse_experiment(trace.experiment, file);
   if (!experiment.is_plain) find_protocol(experiment).validate(experiment);
   return experiment;
 } catch (const InputError& error) {
@@ -147,9 +147,9 @@ void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {
 
 void count_forgetful(const ProtocolEntry& entry, world::Trace& trace, const std::filesystem::path& file) {
   if (entry.has_durable) return;
-  const ProtocolFacts& facts = loaded_module(entry.name).table->facts;
+  const ProtocolFacts& facts = modules::loaded_module(entry.name).table->facts;
   std::optional<Experiment> planned;
-  if (facts.sees_restarted) planned = parse_experiment(trace.experiment, file);
+  if (facts.sees_restarted) planned = experiment::parse_experiment(trace.experiment, file);
   ProcessSet counted = planned ? faults::seen_forgetful(planned->faults, facts) : ProcessSet();
   for (const std::uint32_t process : trace.faulty) counted.insert(ProcessId{process});
   std::map<std::uint32_t, std::uint64_t> crashed_at;
@@ -165,4 +165,4 @@ void count_forgetful(const ProtocolEntry& entry, world::Trace& trace, const std:
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

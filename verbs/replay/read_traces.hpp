@@ -9,7 +9,7 @@
 #include "net/world/trace.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Where a node that no launcher has watched was last known to be up.
 struct NodeEnd {
@@ -43,4 +43,4 @@ void tell_what_is_left_out(const FoundTrace& found, VerbResult& result);
 // those whose restart the fault plan has. Paths in the trace's experiment are relative to `file`.
 void count_forgetful(const ProtocolEntry& entry, world::Trace& trace, const std::filesystem::path& file = {});
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

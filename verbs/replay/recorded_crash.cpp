@@ -7,7 +7,7 @@
 #include "support/error.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // The crashes of one process must not overlap. The plan only has to say who is faulty, so a crash for good goes behind
@@ -39,7 +39,7 @@ nlohmann::json with_crash(const Experiment& experiment, const faults::CrashFault
     if (join.process != crash.process)
       document["joins"].push_back({{"process", join.process.value}, {"at_tick", join.at_tick}});
   if (crash.process.value < experiment.n) return document;
-  const nlohmann::json clients = parameters_in_effect(experiment)["clients"];
+  const nlohmann::json clients = modules::parameters_in_effect(experiment)["clients"];
   if (clients.is_number()) document["parameters"]["clients"] = clients;
   return document;
 }
@@ -54,12 +54,13 @@ void spell_out_churn(const Experiment& experiment, nlohmann::json& document) {
 
 void record_crash(const faults::CrashFault& crash, const std::filesystem::path& file, world::Trace& trace) {
   using Running = faults::Mixed<Erased>;
-  const Experiment before = parse_experiment(trace.experiment, file);
+  const Experiment before = experiment::parse_experiment(trace.experiment, file);
   nlohmann::json document = with_crash(before, fitted(crash, before.faults));
   try {
-    Experiment planned = parse_experiment(document, file);
+    Experiment planned = experiment::parse_experiment(document, file);
     find_protocol(planned).validate(planned);
-    const ProcessSet observed = Running::correct(Running::Config(honest_config<Erased>(planned), planned.faults));
+    const ProcessSet observed =
+        Running::correct(Running::Config(modules::honest_config<Erased>(planned), planned.faults));
     if (!observed.contains(crash.process) && std::ranges::count(trace.faulty, crash.process.value) == 0)
       trace.faulty.push_back(crash.process.value);
   } catch (const InputError&) {  // it is faulty already
@@ -68,4 +69,4 @@ void record_crash(const faults::CrashFault& crash, const std::filesystem::path& 
   trace.experiment = std::move(document);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

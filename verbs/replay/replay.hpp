@@ -12,13 +12,14 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/replay/replay_summary.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Fills in what terse steps leave out, at most so many bytes of it.
 template <Process P>
 void complete(const Experiment& experiment, world::Trace& trace, std::size_t most_bytes) {
-  if (world::is_of_protocol_alone(trace)) return world::complete<P>(trace, honest_config<P>(experiment), most_bytes);
-  world::complete<faults::Mixed<P>>(trace, mixed_config<P>(experiment), most_bytes);
+  if (world::is_of_protocol_alone(trace))
+    return world::complete<P>(trace, modules::honest_config<P>(experiment), most_bytes);
+  world::complete<faults::Mixed<P>>(trace, modules::mixed_config<P>(experiment), most_bytes);
 }
 
 // With what the clients saw; nothing where there are no such clients, or one of them is faulty.
@@ -37,10 +38,10 @@ Replayed replay_in(const world::Trace& trace, const typename P::Config& config) 
 template <Process P>
 VerbResult replay(const Experiment& experiment, const world::Trace& trace) {
   const auto begin = std::chrono::steady_clock::now();
-  faults::MixedConfig<P> mixed = mixed_config<P>(experiment);
+  faults::MixedConfig<P> mixed = modules::mixed_config<P>(experiment);
   if constexpr (ErasedProcess<P>) {
     // Campaigns find failures in the build that checks bounds.
-    if (faults::Probe* probe = trace.failure ? probe_of(experiment.protocol).probe : nullptr)
+    if (faults::Probe* probe = trace.failure ? modules::probe_of(experiment.protocol).probe : nullptr)
       mixed.honest.protocol = &probe->lease()->table();
   }
   const Replayed replayed = world::is_of_protocol_alone(trace) ? replay_in<P>(trace, mixed.honest)
@@ -48,4 +49,4 @@ VerbResult replay(const Experiment& experiment, const world::Trace& trace) {
   return summarise(experiment, facts_of<P>(mixed.honest).properties, trace, replayed, begin);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -13,7 +13,7 @@
 #include "verbs/core/missed_faults.hpp"
 #include "verbs/replay/client_clocks.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -42,9 +42,10 @@ void judge_clients(const world::Trace& trace, const history::RegisterHistory& se
   }
   result.verdicts.push_back({"clients_linearizable", verdict, result.seconds,
                              fmt::format("{} operations as the clients saw them", seen.size())});
-  require_evidence({"clients_linearizable", PropertyKind::kAlways, {}, "an answered operation"},
-                   std::ranges::any_of(seen, [](const auto& operation) { return operation.result.has_value(); }),
-                   result.verdicts.back());
+  experiment::require_evidence(
+      {"clients_linearizable", PropertyKind::kAlways, {}, "an answered operation"},
+      std::ranges::any_of(seen, [](const auto& operation) { return operation.result.has_value(); }),
+      result.verdicts.back());
   result.metrics["client_operations"] = static_cast<double>(seen.size());
 }
 
@@ -59,8 +60,8 @@ void withhold_sampled(const Experiment& experiment, std::span<const PropertyInfo
     verdict->verdict = Verdict::kUnknown;
     verdict->note = fmt::format("the states are too large to check {} of the {} steps; it holds at the others",
                                 found.uninspected, found.step);
-    if (experiment.properties.empty()) set_aside(name, result);
-    add_scope({{}, {}, {{"invariants", "invariants at only some steps of a long run"}}}, result);
+    if (experiment.properties.empty()) experiment::set_aside(name, result);
+    experiment::add_scope({{}, {}, {{"invariants", "invariants at only some steps of a long run"}}}, result);
   }
 }
 
@@ -73,13 +74,13 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
   result.verb = "replay";
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   for (std::size_t index = 0; index < properties.size(); ++index) {
-    if (!is_wanted(experiment, properties[index].name)) continue;
-    const Verdict verdict = judge_replay(properties[index], index, found, trace);
+    if (!modules::is_wanted(experiment, properties[index].name)) continue;
+    const Verdict verdict = modules::judge_replay(properties[index], index, found, trace);
     result.verdicts.push_back({std::string(properties[index].name), verdict, result.seconds,
                                verdict == Verdict::kUnknown ? "not yet fulfilled where the trace ends" : ""});
     if (verdict == Verdict::kHolds && properties[index].kind == PropertyKind::kEventuallyAlways && !trace.loop_from)
       result.verdicts.back().note = "where the trace ends, which does not show that it stays so";
-    require_evidence(properties[index], found.tested.contains(index), result.verdicts.back());
+    experiment::require_evidence(properties[index], found.tested.contains(index), result.verdicts.back());
   }
   withhold_sampled(experiment, properties, found, result);
   if (found.failure)
@@ -108,7 +109,8 @@ void keep_real_run(std::string name, world::Trace trace, std::span<const Propert
         !is_liveness(properties[*index].kind))
       world::set_violation(trace, verdict.property, properties);
   }
-  result.traces.push_back({std::move(name), std::move(trace), exit_status(result) == kExitViolated});
+  result.traces.push_back(
+      {std::move(name), std::move(trace), experiment::exit_status(result) == experiment::kExitViolated});
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

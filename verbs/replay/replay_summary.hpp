@@ -11,7 +11,7 @@
 #include "net/world/replay.hpp"
 #include "net/world/trace.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct Replayed {
   world::ReplayResult found;
@@ -24,4 +24,4 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
 // Keeps the trace of a real run, which then records the safety property that the result has found violated.
 void keep_real_run(std::string name, world::Trace trace, std::span<const PropertyInfo> properties, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

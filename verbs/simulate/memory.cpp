@@ -1,6 +1,6 @@
 #include "verbs/simulate/memory.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // How many process sets a value holds if each list has one element. The depth ends types that contain themselves.
@@ -28,4 +28,4 @@ std::uint64_t process_bytes(const ErasedConfig& config) {
   return bytes + process_sets_in(type(value_slot::kState)) * (process_count(config) / 8);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

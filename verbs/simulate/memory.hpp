@@ -12,15 +12,15 @@
 #include "net/sim/timers.hpp"
 #include "net/world/step.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 std::uint64_t process_bytes(const ErasedConfig& config);
 
 // Of one run. Throws InputError as honest_config does.
 template <Process P>
 std::uint64_t run_bytes(const Experiment& experiment) {
-  const ErasedConfig config = erase_config<P>(honest_config<P>(experiment));
+  const ErasedConfig config = erase_config<P>(modules::honest_config<P>(experiment));
   return process_count(config) * process_bytes(config) + experiment.network.topology.memory_bytes();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

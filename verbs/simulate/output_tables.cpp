@@ -11,7 +11,7 @@
 #include "support/contain.hpp"
 #include "verbs/simulate/runs.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 std::string table_cell(reflect::ConstRef value) {
@@ -31,10 +31,10 @@ class RowCollector : public sim::Driver<faults::Mixed<Erased>> {
   std::uint64_t act(std::uint64_t /*now*/) override { return sim::Queue::kNever; }
   bool is_done() const override { return false; }
 
-  void move_to(std::vector<KeptFile>& files) {
+  void move_to(std::vector<experiment::KeptFile>& files) {
     for (auto& [kind, text] : tables_) {
       const std::string_view subject = kind.substr(0, kind.size() - kSuffix.size());
-      files.push_back({parameters_detail::enumerator_word(subject) + "s.csv", std::move(text)});
+      files.push_back({experiment::parameters_detail::enumerator_word(subject) + "s.csv", std::move(text)});
     }
   }
 
@@ -64,8 +64,8 @@ void add_output_tables(const Experiment& experiment, const VerbOptions& verb, Ve
   const auto wanted = experiment.parameters().find("tables");
   if (!wanted || wanted->json() != true) return;
   if (std::ranges::count(result.verdicts, kHandlersReturn.name, &PropertyVerdict::property) > 0) return;
-  const std::optional<Experiment> drawn = experiment_of_run(experiment, verb.seed);
-  const faults::MixedConfig<Erased> config = mixed_config<Erased>(drawn ? *drawn : experiment);
+  const std::optional<Experiment> drawn = experiment::experiment_of_run(experiment, verb.seed);
+  const faults::MixedConfig<Erased> config = modules::mixed_config<Erased>(drawn ? *drawn : experiment);
   sim::Options options = environment_of(experiment);
   options.seed = verb.seed;
   options.correct = faults::Mixed<Erased>::correct(config);
@@ -84,4 +84,4 @@ void add_output_tables(const Experiment& experiment, const VerbOptions& verb, Ve
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -6,9 +6,9 @@
 #include "experiment/result.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Makes the first run of `result` again, and adds the tables of its correct processes to the files.
 void add_output_tables(const Experiment& experiment, const VerbOptions& verb, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,7 +8,7 @@
 #include "protocols/core/problems/operations.hpp"
 #include "verbs/simulate/summary.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Throws InputError at /precision/metric when runs of P have no such metric.
 template <Process P>
@@ -16,7 +16,7 @@ void check_precision(const Experiment& experiment) {
   if (!experiment.precision) return;
   using Problem = typename P::Problem;
   std::vector<std::string> known(kRunMetrics.begin(), kRunMetrics.end());
-  const typename P::Config config = honest_config<P>(experiment);
+  const typename P::Config config = modules::honest_config<P>(experiment);
   if (problems::operation_rule<P>(config) != problems::OperationRule::kNone)
     known.insert(known.end(), kOperationMetrics.begin(), kOperationMetrics.end());
   if (experiment.network.count_bytes) known.emplace_back("bytes");
@@ -24,7 +24,7 @@ void check_precision(const Experiment& experiment) {
     const Problem problem = initial_monitor<P>(config, ProcessSet{});
     for (const auto& [name, value] : problem.measures()) known.emplace_back(name);
   }
-  instance_detail::check_name(experiment, "/precision/metric", experiment.precision->metric, known);
+  modules::instance_detail::check_name(experiment, "/precision/metric", experiment.precision->metric, known);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -22,7 +22,7 @@
 #include "verbs/simulate/summary.hpp"
 #include "verbs/simulate/whole_time.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -47,7 +47,7 @@ sim::Options run_options(const Experiment& experiment, const Runnable& runnable,
   options.seed = seed;
   options.correct = runnable.correct;
   options.trusted_until = runnable.trusted_until;
-  options.judged = wanted_of(experiment, runnable.properties);
+  options.judged = modules::wanted_of(experiment, runnable.properties);
   options.max_ticks = experiment.max_ticks;
   options.min_ticks = least_ticks(experiment, runnable);
   options.warm_up_ticks = experiment.warm_up_ticks;
@@ -91,7 +91,7 @@ TracedRun traced_run(const Experiment& experiment, const Runnable& runnable, sim
   trace.protocol = experiment.protocol;
   trace.engine = "simulate";
   trace.seed = trace.coins.seed = seed;
-  trace.experiment = experiment_of_run(experiment, seed).value_or(experiment).document;
+  trace.experiment = experiment::experiment_of_run(experiment, seed).value_or(experiment).document;
   for (std::uint32_t id = 0; id < runnable.processes; ++id)
     if (!options.correct.contains(ProcessId{id})) trace.faulty.push_back(id);
   return traced;
@@ -182,7 +182,7 @@ world::Scope simulation_scope(const Experiment& experiment, const RunTally& tall
     const bool has_struck = is_planned && result.metrics.at(metric) > 0;
     scope.fault(name, has_struck, "random " + name, name);
     if (is_planned && !has_struck && !tally.violation())
-      add_missed_faults({fmt::format("/network/{} struck no message", name)}, result);
+      experiment::add_missed_faults({fmt::format("/network/{} struck no message", name)}, result);
   };
   if (network.links.empty() || network.loss > 0) add_random("loss", network.loss > 0, "lost");
   if (!network.links.empty()) scope.on.push_back({"links", "the settings of /network/links"});
@@ -236,14 +236,15 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
 
   VerbResult result = tally.result(all.planned, seconds);
   result.seed = verb.seed;
-  add_scope(simulation_scope(experiment, tally, result), result);
+  experiment::add_scope(simulation_scope(experiment, tally, result), result);
   for (PropertyVerdict& verdict : result.verdicts) {
     const std::optional<std::size_t> index = world::find_property(runnable.properties, verdict.property);
     if (index && runnable.invariants.contains(*index) && samples_invariants(experiment))
       verdict.note += ", at sampled steps";
     if (index && runnable.properties[*index].kind == PropertyKind::kEventuallyAlways &&
         tally.runs_ended_by(sim::Ending::kQuiet) < tally.runs())
-      add_scope({{}, {}, {{"settling", "\"eventually always\" is checked only at the end of a run"}}}, result);
+      experiment::add_scope({{}, {}, {{"settling", "\"eventually always\" is checked only at the end of a run"}}},
+                            result);
   }
   if (runnable.processes > kLargestTraced || (verb.ranks != nullptr && verb.ranks->rank() > 0)) return result;
   if (const auto& found = tally.violation()) {
@@ -263,4 +264,4 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

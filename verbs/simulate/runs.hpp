@@ -13,7 +13,7 @@
 #include "net/sim/run_result.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // An instance of a protocol that can be run.
 struct Runnable {
@@ -36,4 +36,4 @@ std::uint64_t inspections_of(const Experiment& experiment, std::uint32_t process
 
 VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, const Runnable& runnable);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <type_traits>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -101,7 +101,7 @@ sim::RunResult get_run(std::string_view& bytes) {
 
 }  // namespace
 
-void share_runs(Ranks& ranks, std::uint64_t done, std::vector<sim::RunResult>& runs) {
+void share_runs(experiment::Ranks& ranks, std::uint64_t done, std::vector<sim::RunResult>& runs) {
   std::string own;
   put(done, own);
   for (std::uint64_t index = 0; index < done; ++index) put_run(runs[ranks.rank() + index * ranks.size()], own);
@@ -117,4 +117,4 @@ void share_runs(Ranks& ranks, std::uint64_t done, std::vector<sim::RunResult>& r
   runs.resize(whole);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

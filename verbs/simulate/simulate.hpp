@@ -9,23 +9,23 @@
 #include "verbs/replay/before_crashes.hpp"
 #include "verbs/simulate/runs.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 template <Process P>
-Simulator fastest_simulator(const Experiment& experiment, const faults::MixedConfig<P>& config) {
-  Simulator simulator;
+modules::Simulator fastest_simulator(const Experiment& experiment, const faults::MixedConfig<P>& config) {
+  modules::Simulator simulator;
   if constexpr (ErasedProcess<P>) {
-    if (const HotLoops* hot = loaded_module(experiment.protocol).hot_loops)
+    if (const modules::HotLoops* hot = modules::loaded_module(experiment.protocol).hot_loops)
       simulator = hot->make_simulator(config.honest, config.plan);
   }
-  if (!simulator) simulator = simulator_of<P>(config.honest, config.plan);
+  if (!simulator) simulator = modules::simulator_of<P>(config.honest, config.plan);
   return simulator;
 }
 
 // The same run, but its monitor is told of the faults in this experiment alone.
 template <Process P>
 sim::RunResult run_again(const Experiment& experiment, sim::Options options) {
-  const faults::MixedConfig<P> config = mixed_config<P>(experiment);
+  const faults::MixedConfig<P> config = modules::mixed_config<P>(experiment);
   options.correct = faults::Mixed<P>::correct(config);
   options.judged = {};  // this run must last as long as the first one did
   options.min_ticks = sim::kNoLimit;
@@ -43,7 +43,7 @@ void count_stayers_as_correct(const Experiment& stated, const sim::Options& opti
   const bool may_be_excused =
       run.ending == sim::Ending::kQuiet && !run.unfulfilled.empty() && run.departed != stated.faults.churned;
   if (!has_late_crash && !may_be_excused) return;
-  Experiment experiment = experiment_of_run(stated, options.seed).value_or(stated);
+  Experiment experiment = experiment::experiment_of_run(stated, options.seed).value_or(stated);
   experiment.faults.churned = run.departed;
   std::erase_if(experiment.faults.crashes, is_late);
   const sim::RunResult again = run_again<P>(experiment, options);
@@ -54,12 +54,12 @@ void count_stayers_as_correct(const Experiment& stated, const sim::Options& opti
 template <Process P>
 VerbResult simulate(const Experiment& experiment, const VerbOptions& verb) {
   using Running = faults::Mixed<P>;
-  const faults::MixedConfig<P> config = mixed_config<P>(experiment);
-  const Simulator usual = fastest_simulator<P>(experiment, config);
+  const faults::MixedConfig<P> config = modules::mixed_config<P>(experiment);
+  const modules::Simulator usual = fastest_simulator<P>(experiment, config);
   const auto run_once = [&](const sim::Options& options) {
-    std::optional<Experiment> drawn = experiment_of_run(experiment, options.seed);
+    std::optional<Experiment> drawn = experiment::experiment_of_run(experiment, options.seed);
     if (!drawn) return usual(options);
-    const Simulator own = fastest_simulator<P>(*drawn, mixed_config<P>(*drawn));
+    const modules::Simulator own = fastest_simulator<P>(*drawn, modules::mixed_config<P>(*drawn));
     drawn.reset();  // the document of a large graph takes more memory than its run
     return own(options);
   };
@@ -78,4 +78,4 @@ VerbResult simulate(const Experiment& experiment, const VerbOptions& verb) {
                     trusted_ticks(experiment, facts), cut});
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -9,7 +9,7 @@
 #include "experiment/evidence.hpp"
 #include "modules/instance.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -90,8 +90,8 @@ void Moments::add(double value) {
   squares_ += difference * (value - mean_);
 }
 
-Interval Moments::interval() const {
-  Interval interval{count_, mean_, 0, 0};
+experiment::Interval Moments::interval() const {
+  experiment::Interval interval{count_, mean_, 0, 0};
   if (count_ < 2) return interval;
   const double degrees = number(count_ - 1);
   interval.deviation = std::sqrt(squares_ / degrees);
@@ -100,7 +100,7 @@ Interval Moments::interval() const {
   return interval;
 }
 
-RunTally::RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties, PropertySet invariants)
+verbs::RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties, PropertySet invariants)
     : experiment_(&experiment),
       properties_(properties),
       invariants_(invariants),
@@ -124,7 +124,7 @@ void RunTally::add(const sim::RunResult& run) {
     }
     const bool is_invariant = invariants_.contains(index);
     if ((!violation_ || (violation_->is_invariant && !is_invariant)) &&
-        is_wanted(*experiment_, properties_[index].name))
+        modules::is_wanted(*experiment_, properties_[index].name))
       violation_ = Violation{runs_, std::string(properties_[index].name), is_invariant, is_before_crash};
   }
   if (failure_.empty() && !run.failure.empty()) {
@@ -142,9 +142,9 @@ void RunTally::add(const sim::RunResult& run) {
 
 void RunTally::add_metrics(const sim::RunResult& run) {
   const sim::Counters counted = run.counters - run.warm_up;
-  cli::add(counted, sum_);
+  verbs::add(counted, sum_);
   if (run.ending == sim::Ending::kStopped) return;
-  cli::add(counted, whole_sum_);
+  verbs::add(counted, whole_sum_);
   const std::array<double, kRunMetrics.size()> values{elapsed_ticks(counted), number(counted.delivered),
                                                       number(counted.sent), number(counted.steps),
                                                       number(counted.outputs)};
@@ -159,7 +159,7 @@ void RunTally::add_metrics(const sim::RunResult& run) {
   if (const auto rate = throughput_under_load(*experiment_, run)) measures_["throughput"].add(*rate);
 }
 
-bool RunTally::is_precise(const Precision& precision) const {
+bool RunTally::is_precise(const experiment::Precision& precision) const {
   const Moments* found = nullptr;
   for (std::size_t index = 0; index < kRunMetrics.size(); ++index)
     if (kRunMetrics[index] == precision.metric) found = &run_metrics_[index];
@@ -168,7 +168,7 @@ bool RunTally::is_precise(const Precision& precision) const {
   if (precision.metric == "bytes") found = &byte_moments_;
   if (const auto measure = measures_.find(precision.metric); measure != measures_.end()) found = &measure->second;
   if (found == nullptr || found->count() < precision.least_runs) return false;
-  const Interval interval = found->interval();
+  const experiment::Interval interval = found->interval();
   if (interval.mean == 0) return false;  // of what has not happened yet, no share of the mean is known
   return interval.half_width <= precision.relative * std::abs(interval.mean);
 }
@@ -237,7 +237,7 @@ void RunTally::add_counters(double seconds, VerbResult& result) const {
 void RunTally::add_broken_shares(VerbResult& result) const {
   for (std::size_t index = 0; index < properties_.size(); ++index) {
     const std::uint64_t violations = seen_[index].violations;
-    if (violations == 0 || !is_wanted(*experiment_, properties_[index].name)) continue;
+    if (violations == 0 || !modules::is_wanted(*experiment_, properties_[index].name)) continue;
     const Moments share = Moments::of_share(violations, runs_);
     const std::string name = std::string(kBrokenShare) + std::string(properties_[index].name);
     result.intervals[name] = share.interval();
@@ -251,10 +251,10 @@ VerbResult RunTally::result(std::uint64_t planned, double seconds) const {
   result.file = experiment_->file.string();
   result.seconds = seconds;
   for (std::size_t index = 0; index < properties_.size(); ++index) {
-    if (!is_wanted(*experiment_, properties_[index].name)) continue;
+    if (!modules::is_wanted(*experiment_, properties_[index].name)) continue;
     result.verdicts.push_back(judge(index, cut_runs_ > 0 || runs_ < planned));
     result.verdicts.back().seconds = seconds;
-    require_evidence(properties_[index], tested_.contains(index), result.verdicts.back());
+    experiment::require_evidence(properties_[index], tested_.contains(index), result.verdicts.back());
   }
   if (!failure_.empty())
     result.verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated, seconds, failure_});
@@ -265,4 +265,4 @@ VerbResult RunTally::result(std::uint64_t planned, double seconds) const {
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

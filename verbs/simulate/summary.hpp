@@ -16,7 +16,7 @@
 #include "net/sim/run_result.hpp"
 #include "verbs/core/missed_faults.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // The metrics that every run has, and those of runs with operations of clients.
 inline constexpr std::array<std::string_view, 5> kRunMetrics{"rounds", "messages", "sent", "steps", "outputs"};
@@ -32,7 +32,7 @@ class Moments {
   static Moments of_share(std::uint64_t ones, std::uint64_t count);
 
   void add(double value);
-  Interval interval() const;
+  experiment::Interval interval() const;
   std::uint64_t count() const { return count_; }
 
  private:
@@ -63,7 +63,7 @@ class RunTally {
   const std::optional<Violation>& violation() const { return violation_; }
 
   // Whether the metric's confidence interval is as narrow as asked for.
-  bool is_precise(const Precision& precision) const;
+  bool is_precise(const experiment::Precision& precision) const;
 
   // `planned` is how many runs were asked for: more than were added when stopped before.
   VerbResult result(std::uint64_t planned, double seconds) const;
@@ -104,4 +104,4 @@ class RunTally {
   std::uint64_t cut_runs_ = 0;  // of these, stopped before their end
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

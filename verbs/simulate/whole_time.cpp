@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 bool lasts_whole_time(const Experiment& experiment, std::span<const PropertyInfo> properties, bool has_given_time) {
   if (experiment.document.contains("until")) return experiment.document["until"] == "time";
@@ -12,4 +12,4 @@ bool lasts_whole_time(const Experiment& experiment, std::span<const PropertyInfo
   return has_given_time && std::ranges::none_of(properties, completes_work);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

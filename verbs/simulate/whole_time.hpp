@@ -6,10 +6,10 @@
 #include "experiment/experiment.hpp"
 #include "protocols/core/property.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // As /until says. Without it, a time that the document gives is a limit if the protocol has a goal that completes its
 // work, such as a decision. For any other protocol, the first witness is no reason to stop, so that time is a length.
 bool lasts_whole_time(const Experiment& experiment, std::span<const PropertyInfo> properties, bool has_given_time);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

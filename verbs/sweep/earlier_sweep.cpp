@@ -6,7 +6,7 @@
 #include "experiment/kept_files.hpp"
 #include "verbs/sweep/run_sweep.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 nlohmann::json stored_sweep_in(const std::filesystem::path& out) {
@@ -29,10 +29,10 @@ void move_sweep_aside(const std::filesystem::path& out, bool measures) {
       "@(@(timeline|faults|nodes|prediction).csv|@(completed|throughput|bytes|latency_by_n).svg|"
       "@(latency_p@(50|99)?(-n+([0-9]))|prediction-+([0-9])).svg)";
   const bool has_measured = stored_sweep_in(out).contains("hosts");
-  std::vector<std::filesystem::path> paths = files_named(out, kOfAnySweep);
-  if (measures || has_measured) std::ranges::move(files_named(out, kOfMeasured), std::back_inserter(paths));
+  std::vector<std::filesystem::path> paths = experiment::files_named(out, kOfAnySweep);
+  if (measures || has_measured) std::ranges::move(experiment::files_named(out, kOfMeasured), std::back_inserter(paths));
   if (std::error_code absent; has_measured && !exists(out / kUnfinishedRuns, absent)) paths.push_back(out / "runs");
-  move_aside_within(out, paths);
+  experiment::move_aside_within(out, paths);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // The folder in which an unfinished sweep of real runs keeps their results.
 inline constexpr const char* kUnfinishedRuns = ".parley-unfinished";
@@ -16,4 +16,4 @@ std::string verb_of_sweep_in(const std::filesystem::path& out);
 // needs the names of the tables and figures, whoever wrote those. Throws EnvironmentError.
 void move_sweep_aside(const std::filesystem::path& out, bool measures = false);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,7 +8,7 @@
 #include "verbs/simulate/summary.hpp"
 #include "verbs/sweep/run_sweep.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 void add_test_metrics(const std::vector<VerbResult>& tests, VerbResult& point) {
@@ -37,7 +37,7 @@ VerbResult summarise_repetitions(std::vector<VerbResult> runs, std::string_view 
   VerbResult result;
   for (std::size_t index = 0; index < runs.size(); ++index) {
     VerbResult& run = runs[index];
-    merge_verdicts(run, fmt::format("{} = {}", noun, index), result);
+    experiment::merge_verdicts(run, fmt::format("{} = {}", noun, index), result);
     for (const auto& [name, value] : run.details.items()) result.details.emplace(name, value);
     if (result.traces.empty()) result.traces.swap(run.traces);
     result.seconds += run.seconds;
@@ -45,9 +45,9 @@ VerbResult summarise_repetitions(std::vector<VerbResult> runs, std::string_view 
   for (PropertyVerdict& verdict : result.verdicts)
     if (verdict.verdict == Verdict::kHolds)
       verdict.note = fmt::format("in {} {}", runs.size(), runs.size() == 1 ? "run" : "runs");
-  forget_gaps_with_verdicts(result);
+  experiment::forget_gaps_with_verdicts(result);
   add_test_metrics(runs, result);
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

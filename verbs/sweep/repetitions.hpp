@@ -6,10 +6,10 @@
 
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // The gravest verdict of each property, the first traces, and for each metric a mean with its interval. As in a
 // simulation, counters are totals. Notes call a run `noun`.
 VerbResult summarise_repetitions(std::vector<VerbResult> runs, std::string_view noun);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

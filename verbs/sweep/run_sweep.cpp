@@ -20,7 +20,7 @@
 #include "verbs/simulate/summary.hpp"
 #include "verbs/sweep/tables.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -80,7 +80,7 @@ std::string note_of_pass(const std::string& property, const std::vector<SweepPoi
       conditions.insert("ran");
     } else if (there == one.verdicts.end()) {
       conditions.insert("tested it");
-    } else if (one.metrics.contains("first_violation_run") && there->reason == VerdictReason::kSampled) {
+    } else if (one.metrics.contains("first_violation_run") && there->reason == experiment::VerdictReason::kSampled) {
       if (early_ends++ == 0) first_early_end = fmt::format(", but where {}: {}", points[index].label(), there->note);
     }
   }
@@ -105,7 +105,7 @@ void fill_zeros(std::vector<VerbResult>& results) {
   for (VerbResult& one : results)
     for (const std::string& name : counted) {
       const auto runs = static_cast<std::uint64_t>(one.metrics.at("runs"));
-      if (runs > 0 && one.intervals.emplace(name, Interval{runs, 0, 0, 0}).second) one.metrics[name] = 0;
+      if (runs > 0 && one.intervals.emplace(name, experiment::Interval{runs, 0, 0, 0}).second) one.metrics[name] = 0;
     }
 }
 
@@ -132,7 +132,7 @@ void check_points(std::vector<SweepPoint>& points) {
 }
 
 unsigned threads_within_memory(const std::vector<SweepPoint>& points, unsigned threads) {
-  const std::uint64_t machine = memory_bytes();
+  const std::uint64_t machine = experiment::memory_bytes();
   for (const SweepPoint& point : points) {
     const Experiment& experiment = point.experiment;
     const std::uint64_t run = find_protocol(experiment).run_bytes(experiment);
@@ -159,9 +159,9 @@ VerbResult simulate_sweep(const std::vector<SweepPoint>& points, std::optional<s
   Hash128 chain;
   for (std::size_t index = 0; index < results.size(); ++index)
     chain = combine(chain, Hash128{hash64(results[index].facts.at("trace_hash")), index});
-  std::vector<KeptFile> tables;
+  std::vector<experiment::KeptFile> tables;
   for (std::size_t index = 0; index < results.size(); ++index)
-    for (KeptFile& file : results[index].files)
+    for (experiment::KeptFile& file : results[index].files)
       if (file.name.ends_with(".csv"))
         tables.push_back({fmt::format("point-{}-{}", index + 1, file.name), std::move(file.text)});
   VerbResult all = summarise_sweep(points, std::move(results), took.count());
@@ -180,26 +180,28 @@ VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<Ve
   all.points = json::array();
   for (std::size_t index = 0; index < points.size(); ++index) {
     const VerbResult& one = results[index];
-    json point = findings_to_json(one);
+    json point = experiment::findings_to_json(one);
     point["seed"] = one.seed;
     for (const auto& [path, value] : points[index].at) point["at"].push_back({{"path", path}, {"value", value}});
     for (const auto& [path, value] : points[index].with) point["with"].push_back({{"path", path}, {"value", value}});
     const std::string label = points[index].label();
-    merge_verdicts(one, label, all);
+    experiment::merge_verdicts(one, label, all);
     add_metrics(one, all);
-    const bool has_known = std::ranges::count(one.verdicts, VerdictReason::kKnown, &PropertyVerdict::reason) > 0;
+    const bool has_known =
+        std::ranges::count(one.verdicts, experiment::VerdictReason::kKnown, &PropertyVerdict::reason) > 0;
     all.lines.push_back(fmt::format("{:<40} {} runs, {}", label, one.metrics.at("runs"),
-                                    exit_status(one) == kExitHolds      ? (has_known ? "nothing new" : "all hold")
-                                    : exit_status(one) == kExitViolated ? "violated"
-                                                                        : "unknown"));
+                                    experiment::exit_status(one) == experiment::kExitHolds
+                                        ? (has_known ? "nothing new" : "all hold")
+                                    : experiment::exit_status(one) == experiment::kExitViolated ? "violated"
+                                                                                                : "unknown"));
     for (const auto& [name, interval] : one.intervals) {
       if (interval.runs == 0 || std::ranges::find(kToldOfPoints, name) == kToldOfPoints.end()) continue;
       all.lines.back() += fmt::format(", {} {:.5g}", name, interval.mean);
       if (interval.runs > 1) all.lines.back() += fmt::format(" +- {:.2g}", interval.half_width);
     }
-    if (all.traces.empty() && exit_status(one) == kExitViolated) all.traces = one.traces;
+    if (all.traces.empty() && experiment::exit_status(one) == experiment::kExitViolated) all.traces = one.traces;
     if (!one.details.is_null()) point.update(one.details);
-    for (const std::string& line : gap_lines(one)) all.lines.push_back("  " + line);
+    for (const std::string& line : experiment::gap_lines(one)) all.lines.push_back("  " + line);
     all.points.push_back(std::move(point));
   }
   all.metrics["points"] = static_cast<double>(points.size());
@@ -257,4 +259,4 @@ std::string to_csv(const VerbResult& result) {
   return text;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -13,7 +13,7 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Adds the label of the point, if it has one, to an InputError of `check`.
 void check_at_point(const SweepPoint& point, const std::function<void()>& check);
@@ -44,4 +44,4 @@ inline constexpr const char* kSweepTable = "sweep.csv";
 inline constexpr const char* kSweepObject = "sweep.json";
 inline constexpr const char* kSweepPage = "sweep.html";
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -9,7 +9,7 @@
 #include "support/error.hpp"
 #include "verbs/sweep/quantas/quantas.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -142,11 +142,11 @@ SweepPoint make_point(const json& document, const std::filesystem::path& name, c
     point.at.insert(point.at.begin(), {told.path, (told.names == nullptr ? *told.values : *told.names)[which]});
   }
   if (groups.empty()) {
-    point.experiment = parse_experiment(std::move(changed), name);
+    point.experiment = experiment::parse_experiment(std::move(changed), name);
     return point;
   }
   try {
-    point.experiment = parse_experiment(std::move(changed), name);
+    point.experiment = experiment::parse_experiment(std::move(changed), name);
   } catch (const InputError& error) {
     throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
   }
@@ -174,13 +174,15 @@ std::vector<SweepPoint> parse_sweep(const json& document, const std::filesystem:
   for (std::size_t number = 0; number < count; ++number) points.push_back(make_point(document, name, groups, number));
   std::set<std::string> protocols;
   for (const SweepPoint& point : points) protocols.insert(point.experiment.protocol);
-  compare_protocols({protocols.begin(), protocols.end()});
+  modules::compare_protocols({protocols.begin(), protocols.end()});
   return points;
 }
 
 std::vector<SweepPoint> read_sweep(const std::filesystem::path& file, const std::vector<std::string>& settings) {
-  const json document = read_document(read_file(file), file, settings);
-  return is_quantas(document) ? plugin<QuantasReader>().read(document, file, QuantasMode::kAbstract) : parse_sweep(document, file);
+  const json document = experiment::read_document(support::read_file(file), file, settings);
+  return experiment::is_quantas(document)
+             ? modules::plugin<QuantasReader>().read(document, file, QuantasMode::kAbstract)
+             : parse_sweep(document, file);
 }
 
 void select_points(const std::vector<std::string>& texts, std::vector<SweepPoint>& points) {
@@ -199,4 +201,4 @@ void select_points(const std::vector<std::string>& texts, std::vector<SweepPoint
     throw InputError("command line", "--only", fmt::format("no point's label contains \"{}\"", *unused.begin()));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -15,7 +15,7 @@
 #include "experiment/readers/single.hpp"
 #include "experiment/run_length.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct SweepPoint {
   // The paths that are swept, as `--set` takes them, in order of the document, each with its value here or the value's
@@ -28,7 +28,7 @@ struct SweepPoint {
   // it.
   std::vector<std::string> notes;
   // For `up` on a QUANTAS document.
-  RunLength length = {};
+  experiment::RunLength length = {};
   std::string log_level = {};
 
   // "n = 7, network/loss = 0.1"
@@ -45,4 +45,9 @@ std::vector<SweepPoint> parse_sweep(const nlohmann::json& document, const std::f
 // label contains.
 void select_points(const std::vector<std::string>& texts, std::vector<SweepPoint>& points);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs
+
+// Most folders use it.
+namespace parley {
+using verbs::SweepPoint;
+}  // namespace parley

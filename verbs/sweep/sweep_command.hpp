@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct SweepCommand {
   std::vector<std::string> only;  // parts of the labels of the points to run; empty: all
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -88,4 +88,4 @@ std::string table_number(double value) {
   return fmt::format("{:.6g}", value);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

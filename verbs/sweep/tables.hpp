@@ -8,7 +8,7 @@
 
 #include "protocols/core/study.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // The caption, then columns that are as wide as they must be; the last line of a long table says how much is left out.
 std::vector<std::string> to_table_lines(const StudyTable& table);
@@ -24,4 +24,4 @@ std::string csv_field(const std::string& text);
 // As a cell shows it to people.
 std::string table_number(double value);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -19,7 +19,7 @@
 #include "verbs/core/untestable.hpp"
 #include "verbs/test/scenario_scope.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 constexpr double kEffortAroundScenario = 1;
@@ -29,10 +29,10 @@ class Staging {
  public:
   Staging(LoadedScenario loaded, const VerbOptions& verb, const AdaptCampaign& adapt, bool is_test)
       : scenario_(std::move(loaded.scenario)), experiment_(std::move(loaded.experiment)), verb_(verb), adapt_(adapt) {
-    ErasedConfig config = honest_config<Erased>(experiment_);
+    ErasedConfig config = modules::honest_config<Erased>(experiment_);
     if (is_test) check_only_what_is_expected();
     // Campaigns find failing handlers in the build that checks bounds.
-    if (faults::Probe* probe = expects_returns_ ? probe_of(experiment_.protocol).probe : nullptr)
+    if (faults::Probe* probe = expects_returns_ ? modules::probe_of(experiment_.protocol).probe : nullptr)
       config.protocol = &probe->lease()->table();
     faults::CampaignOptions options = attack_options(experiment_, verb);
     if (adapt) adapt(options);
@@ -57,17 +57,18 @@ class Staging {
       if (adapt_) adapt_(options);
       if (is_brief)
         options.planned_seconds = std::min(options.planned_seconds, kSecondsAroundScenario * verb_.effort.value_or(1));
-      const ErasedConfig config = honest_config<Erased>(experiment_);
+      const ErasedConfig config = modules::honest_config<Erased>(experiment_);
       const faults::SwarmSpace space = faults::swarm_space<Erased>(std::move(options), config);
       return faults::run_campaign(opened_by(scenario_, experiment_.faults, space, own_steps(), opening), config);
     };
     // Compiling the instrumented build would take longer than a brief search.
-    const Configure configure = is_brief && !expects_returns_ ? Configure(&honest_config<Erased>) : Configure();
+    const Configure configure =
+        is_brief && !expects_returns_ ? Configure(&modules::honest_config<Erased>) : Configure();
     return attack_with(experiment_, verb_, instance_.config.table().facts.properties, run, configure);
   }
 
   // Not shrunk, so that it shows the scenario's own steps. Without a violation, it has so many `further` ones.
-  KeptTrace trace(std::size_t further = 0) const {
+  experiment::KeptTrace trace(std::size_t further = 0) const {
     const faults::campaign::RecordedRun& run = played.run;
     faults::Case whole{run.setup.plan, run.log.items, {}, run.log.items.size()};
     std::optional<faults::Finding> finding;
@@ -107,9 +108,9 @@ class Staging {
       if (!instance_.judged.contains(index) || property.kind == PropertyKind::kSometimes) continue;
       if (names_them && std::ranges::count(scenario_.steps, property.name, &scenario::Step::text) == 0) continue;
       PropertyVerdict verdict{std::string(property.name), Verdict::kHolds};
-      require_evidence(property, played.tested.contains(index), verdict);
-      if (!is_untested(verdict) && !names_them) return std::nullopt;
-      if (is_untested(verdict) && !first) first = verdict;
+      experiment::require_evidence(property, played.tested.contains(index), verdict);
+      if (!experiment::is_untested(verdict) && !names_them) return std::nullopt;
+      if (experiment::is_untested(verdict) && !first) first = verdict;
     }
     return first;
   }
@@ -154,7 +155,7 @@ PropertyVerdict search_around(const Staging& staging, VerbResult& result) {
   const double runs = result.metrics["runs"] = around.metrics.at("runs");
   if (const std::optional<PropertyVerdict> untested = staging.untested(); untested && around.traces.empty())
     for (const PropertyVerdict& verdict : around.verdicts)
-      if (verdict.property == untested->property && is_untested(verdict)) return lacking_evidence(verdict);
+      if (verdict.property == untested->property && experiment::is_untested(verdict)) return lacking_evidence(verdict);
   if (around.traces.empty())
     return {"", runs > 0 ? Verdict::kHolds : Verdict::kUnknown, 0,
             fmt::format("{}; no violation in {} runs around the scenario", cause, runs)};
@@ -212,11 +213,12 @@ VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool st
   PropertyVerdict verdict = judge_scenario(staging, strict, result);
   if (verdict.verdict != Verdict::kViolated && verb.stop != nullptr && verb.stop->load())
     verdict = {"", Verdict::kUnknown, 0, "stopped by --timeout or an interrupt"};
-  if (verdict.verdict == Verdict::kHolds && loaded.scenario.has(scenario::Action::kSanitize) && !is_sanitizing())
+  if (verdict.verdict == Verdict::kHolds && loaded.scenario.has(scenario::Action::kSanitize) &&
+      !modules::is_sanitizing())
     verdict = {"", Verdict::kUnknown, 0, "a sanitizer found its error; add --sanitize"};
   if (verdict.verdict == Verdict::kHolds && !result.lines.empty())
     result.lines.push_back(result.file + ": with --strict, a step that is not possible fails the test");
-  add_scope(scenario_scope(loaded.scenario, staging.played, result.metrics["runs"] > 0), result);
+  experiment::add_scope(scenario_scope(loaded.scenario, staging.played, result.metrics["runs"] > 0), result);
   verdict.property = result.file;
   verdict.seconds = result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   result.verdicts = {std::move(verdict)};
@@ -224,7 +226,7 @@ VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool st
   return with_channel_limits(loaded.experiment, std::move(result));
 }
 
-KeptTrace trace_of_scenario(const LoadedScenario& loaded, const VerbOptions& verb) {
+experiment::KeptTrace trace_of_scenario(const LoadedScenario& loaded, const VerbOptions& verb) {
   constexpr std::size_t kFurtherSteps = 500;  // enough for a few decisions of a small cluster, which are the evidence
   const AdaptCampaign none;
   return Staging(loaded, verb, none, true).trace(kFurtherSteps);
@@ -249,10 +251,10 @@ VerbResult attack_from(const LoadedScenario& loaded, const VerbOptions& verb, co
 }
 
 void rename_finding(const std::string& stem, VerbResult& result) {
-  for (KeptTrace& kept : result.traces) kept.name = stem + ".trace.jsonl";
-  for (KeptFile& kept : result.files)
+  for (experiment::KeptTrace& kept : result.traces) kept.name = stem + ".trace.jsonl";
+  for (experiment::KeptFile& kept : result.files)
     for (const std::string_view extension : {std::string_view(scenario::kExtension), std::string_view(".edn")})
       if (kept.name.ends_with(extension)) kept.name = stem + std::string(extension);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -5,7 +5,7 @@
 #include "verbs/core/protocol_entry.hpp"
 #include "verbs/test/load.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Changes a campaign's options for nodes that are other programs; may be empty.
 using AdaptCampaign = std::function<void(faults::CampaignOptions&)>;
@@ -17,7 +17,7 @@ VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool st
                          const AdaptCampaign& adapt = {});
 
 // The scenario's steps, and the first ones of the healthy phase after them.
-KeptTrace trace_of_scenario(const LoadedScenario& loaded, const VerbOptions& verb);
+experiment::KeptTrace trace_of_scenario(const LoadedScenario& loaded, const VerbOptions& verb);
 
 // Plays the text once, and searches no further if a step is not possible. `file` names it in errors.
 VerbResult test_scenario_text(std::string_view text, const std::string& file, const VerbOptions& verb);
@@ -27,4 +27,4 @@ VerbResult attack_from(const LoadedScenario& loaded, const VerbOptions& verb, co
 // Gives the traces and scenarios of a result with one finding this name, before their extensions.
 void rename_finding(const std::string& stem, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -7,7 +7,7 @@
 #include "support/text_file.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 std::string setting_in(const scenario::Step& step) {
@@ -24,7 +24,7 @@ nlohmann::json named_document(const scenario::Scenario& parsed) {
     const std::filesystem::path file = std::filesystem::path(parsed.file).parent_path() / step.text;
     if (!document.empty()) parsed.refuse(step, "expected only one experiment");
     if (!std::filesystem::is_regular_file(file)) parsed.refuse(step, "cannot open " + file.string() + ": no such file");
-    document = read_experiment(file).document;
+    document = experiment::read_experiment(file).document;
   }
   return document;
 }
@@ -32,7 +32,7 @@ nlohmann::json named_document(const scenario::Scenario& parsed) {
 // Throws the error again at the `set` line that caused it, if one did.
 void blame_line(const scenario::Scenario& parsed, const std::vector<std::string>& overrides, const InputError& error) {
   const auto causes = [&](const std::string& setting) {
-    const std::string path = "/" + path_of_setting(setting) + "/";
+    const std::string path = "/" + experiment::path_of_setting(setting) + "/";
     return error.place() == setting || (error.place() + "/").starts_with(path) || path.starts_with(error.place() + "/");
   };
   if (error.place().empty() || std::ranges::any_of(overrides, causes)) return;
@@ -50,11 +50,11 @@ LoadedScenario load_scenario(scenario::Scenario parsed, nlohmann::json base, con
   for (const scenario::Step& step : parsed.steps)
     if (step.action == scenario::Action::kSet) all.push_back(setting_in(step));
   all.insert(all.end(), settings.begin(), settings.end());
-  if (base.empty() && std::ranges::count(all, "protocol", path_of_setting) == 0)
+  if (base.empty() && std::ranges::count(all, "protocol", experiment::path_of_setting) == 0)
     throw InputError(parsed.file, "", "expected a line `experiment FILE`, or lines that set protocol, n and t");
   Experiment experiment;
   try {
-    experiment = parse_experiment_text(base.dump(), parsed.file, all).attacked().front();
+    experiment = experiment::parse_experiment_text(base.dump(), parsed.file, all).attacked().front();
     if (experiment.protocol == "foreign" && protocol_named(experiment.protocol) == nullptr)
       throw InputError(parsed.file, "", "a scenario never names a program to run; add --bin PROGRAM");
     find_protocol(experiment).validate(experiment);
@@ -62,7 +62,7 @@ LoadedScenario load_scenario(scenario::Scenario parsed, nlohmann::json base, con
     blame_line(parsed, settings, error);
     throw;
   }
-  AttackSection& attack = experiment.attack;
+  experiment::AttackSection& attack = experiment.attack;
   attack.pin = {"all"};
   attack.parameters.clear();
   attack.hostile_faulty = attack.twins_scenes = 0;
@@ -86,7 +86,7 @@ std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesys
       files.push_back(path);
       continue;
     }
-    const std::vector<std::filesystem::path> found = findings_below(path, ending);
+    const std::vector<std::filesystem::path> found = experiment::findings_below(path, ending);
     if (found.empty())
       throw InputError(
           path.string(), "",
@@ -98,4 +98,4 @@ std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesys
   return files;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

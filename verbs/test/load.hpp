@@ -5,7 +5,7 @@
 #include "checker/scenario/scenario.hpp"
 #include "experiment/experiment.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct LoadedScenario {
   scenario::Scenario scenario;
@@ -24,4 +24,4 @@ std::vector<scenario::Step> settings_for(nlohmann::json document, const faults::
 std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesystem::path>& paths,
                                                   std::string_view ending = scenario::kExtension);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <map>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // No text depends on the scenario, so that those of many can be counted.
 world::Scope scenario_scope(const scenario::Scenario& scenario, const scenario::Played& played, bool has_searched) {
@@ -40,4 +40,4 @@ world::Scope joint_scenario_scope(std::span<const world::Scope> scopes) {
   return joint;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -6,7 +6,7 @@
 #include "checker/scenario/runner.hpp"
 #include "net/world/scope.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // With `has_searched`, runs around the scenario were made too.
 world::Scope scenario_scope(const scenario::Scenario& scenario, const scenario::Played& played, bool has_searched);
@@ -14,4 +14,4 @@ world::Scope scenario_scope(const scenario::Scenario& scenario, const scenario::
 // An item that only some of the scopes have says how many.
 world::Scope joint_scenario_scope(std::span<const world::Scope> scopes);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

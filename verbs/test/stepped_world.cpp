@@ -55,10 +55,10 @@ struct SteppedWorld::Moment {
 // What the copies of a world share. They take turns on its one execution.
 class SteppedWorld::Stage {
  public:
-  Stage(const cli::ProtocolModule& protocol, const std::string& experiment, const ProcessSet& byzantine)
+  Stage(const modules::ProtocolModule& protocol, const std::string& experiment, const ProcessSet& byzantine)
       : loaded_(load(protocol, experiment, byzantine)),
-        instance_(faults::instances_of(cli::attack_options(loaded_.experiment, {}),
-                                       cli::honest_config<Erased>(loaded_.experiment))
+        instance_(faults::instances_of(verbs::attack_options(loaded_.experiment, {}),
+                                       modules::honest_config<Erased>(loaded_.experiment))
                       .front()),
         model(faults::campaign::fault_model_of(instance_.space)),
         byzantine_(byzantine) {
@@ -144,7 +144,7 @@ class SteppedWorld::Stage {
   }
 
   std::string text_of(const Moment& now) const {
-    scenario::Scenario whole{"", cli::settings_for(loaded_.experiment.document, instance_.space.options.network)};
+    scenario::Scenario whole{"", verbs::settings_for(loaded_.experiment.document, instance_.space.options.network)};
     whole.steps.insert(whole.steps.end(), loaded_.scenario.steps.begin(), loaded_.scenario.steps.end());
     for (const auto& step : now.history) whole.steps.push_back(*step);
     if (!now.violation.empty())
@@ -155,19 +155,19 @@ class SteppedWorld::Stage {
   bool is_byzantine(ProcessId process) const { return byzantine_.contains(process); }
 
  private:
-  static cli::LoadedScenario load(const cli::ProtocolModule& protocol, const std::string& experiment,
-                                  const ProcessSet& byzantine) {
-    cli::lend_system_to(protocol.table->facts.name);
-    cli::register_module(protocol);
+  static verbs::LoadedScenario load(const modules::ProtocolModule& protocol, const std::string& experiment,
+                                    const ProcessSet& byzantine) {
+    modules::lend_system_to(protocol.table->facts.name);
+    verbs::register_module(protocol);
     scenario::Scenario declared{"the world", {}};
     if (!byzantine.empty())
       declared.steps.push_back({.action = scenario::Action::kByzantine, .to = scenario::list_of(byzantine)});
     const std::string name = "protocol=" + std::string(protocol.table->facts.name);
     const bool is_text = experiment.find('{') == experiment.find_first_not_of(" \t\r\n");
-    return cli::load_scenario(
-        std::move(declared),
-        is_text ? faults::parse_json(experiment, "the experiment") : cli::read_experiment(experiment, {name}).document,
-        {name});
+    return verbs::load_scenario(std::move(declared),
+                                is_text ? support::parse_json(experiment, "the experiment")
+                                        : experiment::read_experiment(experiment, {name}).document,
+                                {name});
   }
 
   const reflect::Type& message_type() const { return *instance_.config.table().values[value_slot::kMessage].type; }
@@ -214,7 +214,7 @@ class SteppedWorld::Stage {
     return log;
   }
 
-  cli::LoadedScenario loaded_;
+  verbs::LoadedScenario loaded_;
   faults::CampaignInstance instance_;
 
  public:
@@ -234,7 +234,7 @@ std::ostream& operator<<(std::ostream& out, const WorldStep& step) {
   return out << step.text();
 }
 
-SteppedWorld::SteppedWorld(const cli::ProtocolModule& protocol, const std::string& experiment,
+SteppedWorld::SteppedWorld(const modules::ProtocolModule& protocol, const std::string& experiment,
                            const ProcessSet& byzantine)
     : stage_(std::make_shared<Stage>(protocol, experiment, byzantine)), now_(stage_->first_moment()) {}
 

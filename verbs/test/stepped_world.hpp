@@ -39,7 +39,7 @@ class SteppedWorld {
  public:
   // All processes but the Byzantine ones have started. `experiment` is a file or a JSON object, which may leave out
   // "protocol". Throws InputError.
-  SteppedWorld(const cli::ProtocolModule& protocol, const std::string& experiment, const ProcessSet& byzantine);
+  SteppedWorld(const modules::ProtocolModule& protocol, const std::string& experiment, const ProcessSet& byzantine);
 
   // What the experiment's fault model allows now. Nothing, once there is a violation.
   std::vector<WorldStep> steps() const;

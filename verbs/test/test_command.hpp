@@ -1,10 +1,10 @@
 // The options of `test`.
 #pragma once
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct TestCommand {
   bool strict = false;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

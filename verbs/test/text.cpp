@@ -9,7 +9,7 @@
 #include "verbs/attack/findings.hpp"
 #include "verbs/test/load.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 std::vector<scenario::Step> settings_for(nlohmann::json document, const faults::NetworkFaults& faults) {
   nlohmann::json& attack = document["attack"];
@@ -31,25 +31,25 @@ std::vector<scenario::Step> settings_for(nlohmann::json document, const faults::
 
 // A scenario runs under the `attack` section, so that must say what the engine of the finding has assumed.
 static std::string scenario_of_other_engine(world::Trace trace, bool keeps_durations) {
-  const Experiment given = parse_experiment(trace.experiment, "the trace");
+  const Experiment given = experiment::parse_experiment(trace.experiment, "the trace");
   nlohmann::json attack = trace.experiment.value("attack", nlohmann::json::object());
   if (keeps_durations || trace.engine == "explore")
     for (const char* name : {"timing", "clock_drift", "max_steps"}) attack.erase(name);
   for (const char* name : {"gossip", "corruption", "corrupt_after"}) attack.erase(name);
   if (keeps_durations) attack["timing"] = "timed";
   if (trace.engine == "explore") {
-    if (const double drift = schedule_settings(given).clock_drift; keeps_durations && drift > 0)
+    if (const double drift = experiment::schedule_settings(given).clock_drift; keeps_durations && drift > 0)
       attack["clock_drift"] = drift;
     const std::uint32_t restarts = std::min(given.explore.crashes, given.explore.restarts);
     if (restarts > given.attack.crashes) attack["crashes"] = restarts;
   }
   trace.experiment["attack"] = attack;
-  const Experiment experiment = parse_experiment(trace.experiment, "the trace");
+  const Experiment experiment = experiment::parse_experiment(trace.experiment, "the trace");
   faults::CampaignOptions options = attack_options(experiment, {});
   const sim::Network& network = experiment.network;
   options.network.loss |=
       trace.engine == "simulate" ? network.loss > 0 || !network.partitions.empty() : experiment.explore.losses > 0;
-  const ErasedConfig honest = honest_config<Erased>(experiment);
+  const ErasedConfig honest = modules::honest_config<Erased>(experiment);
   const faults::Circumstances derived = scenario::circumstances_of(trace, std::move(options), experiment.faults);
   return scenario_text(trace, &honest, &derived);
 }
@@ -68,10 +68,10 @@ std::string scenario_text(const world::Trace& trace, const ErasedConfig* config,
   if (!written) return "";
   std::vector<scenario::Step> settings = settings_for(trace.experiment, circumstances->options.network);
   settings.push_back({scenario::Action::kFound});
-  if (trace.failure && is_sanitizing()) settings.push_back({scenario::Action::kSanitize});
+  if (trace.failure && modules::is_sanitizing()) settings.push_back({scenario::Action::kSanitize});
   written->steps.insert(written->steps.begin(), settings.begin(), settings.end());
   return fmt::format("# Found by parley {}. `parley test` fails on this file while the run violates {}.\n{}",
                      trace.engine, trace.violation, format_scenario(*written));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

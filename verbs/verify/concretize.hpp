@@ -9,13 +9,13 @@
 #include "verbs/replay/project.hpp"
 #include "verbs/verify/concretize_attempts.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Throws InputError when the experiment is no instance, NotApplicable when the adversary has too many messages.
 template <Process P>
 concretize::Schedule concretize_run(const Experiment& experiment, std::uint32_t faulty, const concretize::ModelRun& run,
                                     const concretize::Limits& limits) {
-  const typename P::Config config = honest_config<P>(experiment);
+  const typename P::Config config = modules::honest_config<P>(experiment);
   const auto attempt = [&](const ProcessSet& liars, const concretize::Limits& within) {
     ProcessSet correct = ProcessSet::first(process_count(config));
     liars.for_each([&](ProcessId id) { correct.erase(id); });
@@ -27,4 +27,4 @@ concretize::Schedule concretize_run(const Experiment& experiment, std::uint32_t 
   return concretize_by_attempts(experiment, config.n, faulty, limits, attempt);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

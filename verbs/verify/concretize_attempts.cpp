@@ -8,7 +8,7 @@
 #include "modules/module.hpp"
 #include "protocols/core/random.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -39,7 +39,8 @@ void add_header(const Experiment& experiment, std::uint64_t seed, const ProcessS
   trace.engine = "verify";
   trace.seed = seed;
   trace.experiment = experiment.document;
-  world::set_violation(trace, schedule.outcome.violation, loaded_module(experiment.protocol).table->facts.properties);
+  world::set_violation(trace, schedule.outcome.violation,
+                       modules::loaded_module(experiment.protocol).table->facts.properties);
   faulty.for_each([&](ProcessId id) { trace.faulty.push_back(id.value); });
 }
 
@@ -64,4 +65,4 @@ concretize::Schedule concretize_by_attempts(const Experiment& experiment, std::u
   return best;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,7 +8,7 @@
 #include "experiment/experiment.hpp"
 #include "protocols/core/ids.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // With these processes faulty; the trace of what is found has no header yet.
 using Attempt = std::function<concretize::Schedule(const ProcessSet& faulty, const concretize::Limits&)>;
@@ -18,4 +18,4 @@ using Attempt = std::function<concretize::Schedule(const ProcessSet& faulty, con
 concretize::Schedule concretize_by_attempts(const Experiment& experiment, std::uint32_t servers, std::uint32_t faulty,
                                             const concretize::Limits& limits, const Attempt& attempt);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -4,7 +4,7 @@
 
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 ThresholdAutomaton read_model_file(const std::filesystem::path& path) {
   const std::string extension = path.extension().string();
@@ -12,11 +12,12 @@ ThresholdAutomaton read_model_file(const std::filesystem::path& path) {
     throw InputError(path.string(), "", "expected the extension .ta, .eta or .tla, found '" + extension + "'");
   const std::string text = read_model_text(path);
   if (extension != ".tla") return read_ta(text, path.string());
-  const auto read = plugin<TlaReader>().read;
+  const auto read = modules::plugin<TlaReader>().read;
   const std::filesystem::path config = std::filesystem::path(path).replace_extension(".cfg");
   std::error_code error;
-  if (!std::filesystem::exists(std::filesystem::symlink_status(config, error))) return read(text, path.string(), "", "");
+  if (!std::filesystem::exists(std::filesystem::symlink_status(config, error)))
+    return read(text, path.string(), "", "");
   return read(text, path.string(), read_model_text(config), config.string());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -5,14 +5,14 @@
 #include "models/readers/tla/tla_reader.hpp"
 #include "modules/plugin.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // By extension: .ta, .eta, .tla. Throws InputError, also when the file is missing, a folder, or above 64 MiB.
 ThresholdAutomaton read_model_file(const std::filesystem::path& path);
 
-struct TlaReader : Plugin {
+struct TlaReader : modules::Plugin {
   static constexpr const char* kName = "specs";
   decltype(&read_configured_tla) read = read_configured_tla;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -5,7 +5,7 @@
 #include "models/readers/ta_writer.hpp"
 #include "support/error.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 std::string text_at(const nlohmann::json& document, const char* member, const std::string& file) {
@@ -26,7 +26,7 @@ nlohmann::json to_json(const ModelRunFile& run) {
 }
 
 ModelRunFile read_model_run(const std::filesystem::path& path) {
-  ModelRunFile run = parse_model_run(read_json_file(path), path.string());
+  ModelRunFile run = parse_model_run(support::read_json_file(path), path.string());
   run.name = path.filename().string();
   return run;
 }
@@ -47,4 +47,4 @@ ModelRunFile parse_model_run(const nlohmann::json& document, const std::string& 
   return run;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

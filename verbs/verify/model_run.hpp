@@ -10,7 +10,7 @@
 #include "checker/smt/counterexample.hpp"
 #include "models/automata/threshold_automaton.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct ModelRunFile {
   std::string name;              // of the file, without the folder
@@ -31,4 +31,4 @@ ModelRunFile read_model_run(const std::filesystem::path& path);
 // The same from a document; `file` is used in errors.
 ModelRunFile parse_model_run(const nlohmann::json& document, const std::string& file);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

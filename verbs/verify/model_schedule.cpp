@@ -13,7 +13,7 @@
 #include "support/error.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // In small letters alone: ben_or and BenOr are one name.
@@ -28,7 +28,7 @@ std::string plain_name(std::string_view name) {
 // Of the protocols that are mapped to the model the one that it has its name from, else the first.
 const ProtocolEntry* protocol_of(const ThresholdAutomaton& automaton) {
   std::string_view first;
-  for (const ProtocolSummary& summary : protocol_summaries()) {
+  for (const modules::ProtocolSummary& summary : modules::protocol_summaries()) {
     if (std::ranges::find(summary.models, automaton.name) == summary.models.end()) continue;
     const bool is_users = summary.file.empty();
     if (is_users || plain_name(automaton.name).starts_with(plain_name(summary.name)))
@@ -70,7 +70,7 @@ std::optional<concretize::Schedule> find_schedule(const concretize::ModelRun& ru
   const std::int64_t counted = std::accumulate(counters.begin(), counters.end(), std::int64_t{0});
   const std::int64_t faulty = std::max<std::int64_t>(0, parameter(run, "n").value_or(0) - counted);
   try {
-    const Experiment experiment = parse_experiment(document_of_run(*entry, run), std::string(entry->name));
+    const Experiment experiment = experiment::parse_experiment(document_of_run(*entry, run), std::string(entry->name));
     concretize::Schedule schedule = entry->concretize(experiment, static_cast<std::uint32_t>(faulty), run, limits);
     if (!schedule.outcome.found) schedule.outcome.reason = fmt::format("{}: {}", entry->name, schedule.outcome.reason);
     return schedule;
@@ -83,4 +83,4 @@ void load_mapped_protocol(const ThresholdAutomaton& automaton) {
   protocol_of(automaton);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -5,7 +5,7 @@
 
 #include "checker/concretize/concretize.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Nothing when no protocol is mapped to a model of this name. A schedule that was not found says why.
 std::optional<concretize::Schedule> find_schedule(const concretize::ModelRun& run, const concretize::Limits& limits);
@@ -13,4 +13,4 @@ std::optional<concretize::Schedule> find_schedule(const concretize::ModelRun& ru
 // Loads the protocol that find_schedule() would use, which a checkout may first have to build.
 void load_mapped_protocol(const ThresholdAutomaton& automaton);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct VerifyCommand {
   std::vector<std::string> specs;  // also of `synthesize`
@@ -19,4 +19,4 @@ struct VerifyCommand {
   std::optional<std::size_t> depth;  // also of the other verbs on a specification
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

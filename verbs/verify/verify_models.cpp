@@ -22,7 +22,7 @@
 #include "verbs/verify/model_run.hpp"
 #include "verbs/verify/model_schedule.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 void refuse_repeats(const std::vector<std::filesystem::path>& files) {
@@ -85,8 +85,9 @@ void warn_about_signs(const ThresholdAutomaton& automaton, const VerifyOptions& 
   const std::string name =
       natural_by_convention(automaton, Limits{options.end, options.stop}.within(options.timeout_seconds));
   if (!name.empty())
-    complain(fmt::format("warning: {}: the assumptions allow '{}' to be negative; verdicts cover natural numbers only",
-                         automaton.source.file, name));
+    support::complain(
+        fmt::format("warning: {}: the assumptions allow '{}' to be negative; verdicts cover natural numbers only",
+                    automaton.source.file, name));
 }
 
 // TLA+ has an operator of its own for rounding, so only .ta and .eta files can be misread.
@@ -95,7 +96,7 @@ void warn_about_rounding(const ModelResult& model, const VerifyOptions& options)
   if (model.file.extension() == ".tla") return;
   const Limits limits = Limits{options.end, options.stop}.within(kSeconds);
   for (const std::string& warning : rounding_warnings(model.automaton, read_model_text(model.file), limits))
-    complain(fmt::format("warning: {}: {}", model.file.string(), warning));
+    support::complain(fmt::format("warning: {}: {}", model.file.string(), warning));
 }
 
 // A dead rule cannot cause a violation of safety, but it can be why a specification holds.
@@ -103,11 +104,13 @@ void warn_about_dead_rules(const ModelResult& model, const VerifyOptions& option
   constexpr double kSeconds = 2;
   if (std::ranges::count(model.specs, Verdict::kHolds, &SpecResult::verdict) == 0) return;
   if (model.automaton.rules.empty())
-    complain("warning: " + model.file.string() + ": the model has no rules, so only its initial states are checked");
+    support::complain("warning: " + model.file.string() +
+                      ": the model has no rules, so only its initial states are checked");
   const std::vector<std::string> ids =
       dead_rule_ids(model.automaton, Limits{options.end, options.stop}.within(kSeconds));
   if (!ids.empty())
-    complain(fmt::format("warning: {}: rules that can never fire: {}", model.file.string(), fmt::join(ids, ", ")));
+    support::complain(
+        fmt::format("warning: {}: rules that can never fire: {}", model.file.string(), fmt::join(ids, ", ")));
 }
 
 constexpr double kMostForOneSchedule = 5;  // seconds
@@ -117,7 +120,7 @@ constexpr double kMostForSchedules = 15;
 std::string store_schedule(ModelResult& model, const SpecResult& spec, const std::filesystem::path& folder,
                            const concretize::Limits& limits) {
   const std::filesystem::path path = folder / (model.label + "-" + spec.spec + ".trace.jsonl");
-  move_aside({path});
+  experiment::move_aside({path});
   if (!spec.counterexample) return {};
   const Specification& specification = specification_of(model.automaton, spec);
   const auto schedule = find_schedule({model.automaton, specification, *spec.counterexample}, limits);
@@ -141,7 +144,7 @@ void keep_freed_memory() {
 }
 
 void print_warnings(const ModelSource& source) {
-  for (const std::string& warning : source.warnings) complain("warning: " + source.file + ": " + warning);
+  for (const std::string& warning : source.warnings) support::complain("warning: " + source.file + ": " + warning);
 }
 
 std::vector<ModelResult> read_models(const std::vector<std::filesystem::path>& files, const VerifyOptions& options) {
@@ -204,7 +207,7 @@ VerbResult to_verb_result(const std::vector<ModelResult>& models, const std::str
     for (const Formula& one : models[0].automaton.assumptions) assumed.push_back(to_string(models[0].automaton, one));
     const std::string text =
         fmt::format("the model and not the code, for every size with {}", fmt::join(assumed, ", "));
-    add_scope({{}, {}, {{"model", text}}}, result);
+    experiment::add_scope({{}, {}, {{"model", text}}}, result);
   }
   result.metrics["specifications"] = static_cast<double>(result.verdicts.size());
   return result;
@@ -212,11 +215,11 @@ VerbResult to_verb_result(const std::vector<ModelResult>& models, const std::str
 
 void store_counterexample(ModelResult& model, const SpecResult& spec, const std::filesystem::path& folder) {
   const std::filesystem::path path = folder / (model.label + "-" + spec.spec + std::string(kModelRunSuffix));
-  move_aside({path});
+  experiment::move_aside({path});
   if (!spec.counterexample) return;
   ModelRunFile run{{}, model.file.string(), model.automaton, *spec.counterexample};
   run.automaton.specifications = {specification_of(model.automaton, spec)};
-  write_text(path, faults::write_json(to_json(run), 2) + "\n");
+  experiment::write_text(path, support::write_json(to_json(run), 2) + "\n");
   model.evidence[spec.spec] = path;
 }
 
@@ -237,4 +240,4 @@ void store_schedules(std::vector<ModelResult>& models, const std::filesystem::pa
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

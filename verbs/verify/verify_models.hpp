@@ -11,7 +11,7 @@
 #include "experiment/result.hpp"
 #include "models/automata/threshold_automaton.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct ModelResult {
   std::filesystem::path file;
@@ -53,4 +53,4 @@ void store_counterexample(ModelResult& model, const SpecResult& spec, const std:
 void store_schedules(std::vector<ModelResult>& models, const std::filesystem::path& folder,
                      const VerifyOptions& options, const std::function<void(const std::string&)>& tell = {});
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

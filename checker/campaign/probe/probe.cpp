@@ -44,7 +44,7 @@ std::map<std::uint32_t, std::span<std::int64_t>> counters_of(const void* object)
 
 // The loader shares a file that it knows by inode or by name, so the descriptor stays open and its name taken.
 const ProbeExport& load_private_copy(const std::filesystem::path& file) {
-  const std::string bytes = read_file(file);
+  const std::string bytes = support::read_file(file);
   const int descriptor = memfd_create("parley-probe", MFD_CLOEXEC);
   const bool is_copied = descriptor >= 0 && write(descriptor, bytes.data(), bytes.size()) == std::ssize(bytes);
   const std::string path = "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(descriptor);
@@ -65,7 +65,7 @@ CountedCopy load_counted_copy(const std::filesystem::path& file, ProtocolTable& 
 
 std::filesystem::path source_folder_of(const std::filesystem::path& file, const char* compiled_in) {
   const std::string record = file.string() + kSourceFolderSuffix;
-  return std::filesystem::exists(record) ? read_file(record) : compiled_in;
+  return std::filesystem::exists(record) ? support::read_file(record) : compiled_in;
 }
 
 void ProbeCopy::drain(FunctionRef<void(std::uint32_t, std::uint64_t)> tell) {
@@ -97,7 +97,7 @@ Probe::Probe(const std::filesystem::path& file, const ProtocolTable& table) : fi
   const std::string notes = file.string() + ".gcno";
   const char* compiled_in = load_private_copy(file).folder;
   const std::filesystem::path folder = source_folder_of(file, compiled_in);
-  const auto graphs = parse_notes(read_file(notes), compiled_in);
+  const auto graphs = parse_notes(support::read_file(notes), compiled_in);
   if (!graphs) throw EnvironmentError(notes + " holds no coverage notes of GCC");
   for (const FlowGraph& graph : *graphs) add_function(graph);
   if (folder.is_absolute()) words_ = words_in_source(folder, lines_);  // that of a built-in protocol is relative

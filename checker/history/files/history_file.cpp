@@ -12,7 +12,7 @@
 namespace parley::history {
 namespace {
 
-void read_response(const faults::Place& line, KvOperation& operation) {
+void read_response(const support::Place& line, KvOperation& operation) {
   operation.returned = line.require("answered").whole(operation.invoked);
   const Outcome not_done = operation.function == Function::kCas ? Outcome::kMismatch : Outcome::kFailed;
   operation.outcome = line.require("done").flag() ? Outcome::kOk : not_done;
@@ -24,7 +24,7 @@ void read_response(const faults::Place& line, KvOperation& operation) {
   }
 }
 
-KvOperation read_json_operation(const faults::Place& line) {
+KvOperation read_json_operation(const support::Place& line) {
   line.only({"client", "call", "key", "value", "expected", "asked", "answered", "done", "holds"});
   KvOperation operation;
   operation.client = static_cast<std::uint32_t>(line.require("client").whole(0, ~std::uint32_t{0}));
@@ -46,8 +46,8 @@ HistoryFile parse_json_lines(std::string_view text, std::string_view file) {
     const std::string_view line = support::take_line(text);
     if (support::trim(line).empty()) continue;
     const std::string name = std::string(file) + ": line " + std::to_string(number);
-    const nlohmann::json object = faults::parse_json(line, name);
-    history.operations.push_back(read_json_operation(faults::Place(object, name)));
+    const nlohmann::json object = support::parse_json(line, name);
+    history.operations.push_back(read_json_operation(support::Place(object, name)));
     history.operations.back().line = number;
   }
   return history;
@@ -98,7 +98,7 @@ std::string to_json_line(const KvOperation& operation) {
     object["done"] = operation.outcome == Outcome::kOk;
   }
   if (operation.observed) object["holds"] = *operation.observed;
-  return faults::write_json(object) + '\n';
+  return support::write_json(object) + '\n';
 }
 
 std::string to_json_lines(const KvHistory& history) {

@@ -32,7 +32,7 @@ Edn edn_of(const nlohmann::json& value) {
     const auto number = value.get<double>();
     if (std::abs(number) <= kMostExact && number == std::trunc(number)) return edn_of(std::llround(number));
   }
-  if (value.is_primitive()) return {Edn::Kind::kAtom, faults::write_json(value)};
+  if (value.is_primitive()) return {Edn::Kind::kAtom, support::write_json(value)};
   Edn collection{value.is_array() ? Edn::Kind::kSequence : Edn::Kind::kMap, {}};
   for (auto item = value.begin(); item != value.end(); ++item) {
     if (value.is_object()) collection.items.push_back({Edn::Kind::kString, item.key()});
@@ -138,7 +138,7 @@ std::size_t scan_json_events(std::string_view text, std::string_view file, Event
     if (!text.starts_with('{')) throw InputError(file, place(), "expected an event as a JSON object");
     const std::string_view object = first_json_object(text);
     Edn value;
-    if (!PlainJson(object).read(value)) value = edn_of(faults::parse_json(object, std::string(file) + ": " + place()));
+    if (!PlainJson(object).read(value)) value = edn_of(support::parse_json(object, std::string(file) + ": " + place()));
     JepsenEvent event = event_of(with_keywords(std::move(value)), line, file);
     require_increasing_index(event, index, file);
     if (!take(event)) return 0;

@@ -7,8 +7,8 @@
 
 namespace parley::cli {
 
-struct HostsPlugin : HostsVerbs {
-  decltype(&run_agent) agent = run_agent;
+struct HostsPlugin : targets::HostsVerbs {
+  decltype(&deploy::run_agent) agent = deploy::run_agent;
   decltype(&hosts::write_report) write_page = hosts::write_report;
 };
 

@@ -25,20 +25,20 @@ class Report {
   Report(const std::vector<SweepPoint>& points, const VerbResult& sweep, std::filesystem::path out)
       : points_(points),
         sweep_(sweep),
-        object_(to_json(sweep)),
+        object_(experiment::to_json(sweep)),
         out_(std::move(out)),
-        is_load_(verb_row(sweep.verb).has(VerbRow::kOffersLoad)) {}
+        is_load_(verbs::verb_row(sweep.verb).has(verbs::VerbRow::kOffersLoad)) {}
 
   std::filesystem::path write() {
-    move_sweep_aside(out_, true);
-    write_text(out_ / kSweepObject, faults::write_json(object_, 2) + "\n");
-    write_text(out_ / kSweepTable, to_csv(sweep_));
+    verbs::move_sweep_aside(out_, true);
+    experiment::write_text(out_ / verbs::kSweepObject, support::write_json(object_, 2) + "\n");
+    experiment::write_text(out_ / verbs::kSweepTable, verbs::to_csv(sweep_));
     write_table("timeline", {"point", "run", "seconds", "per_second", "latency_ms_p50"});
     write_table("faults", {"point", "run", "kind", "process", "host", "planned", "happened", "error"});
     write_table("nodes", {"point", "run", "node", "host", "run_seconds", "cpu_seconds", "bytes_out", "bytes_in",
                           "syncs", "sync_seconds", "signatures", "signatures_off_loop", "signatures_on_cuda",
                           "signature_batches", "signature_batch_max"});
-    html_ += frame_html(object_) + verdict_table({object_});
+    html_ += explain::frame_html(object_) + explain::verdict_table({object_});
     if (is_load_)
       add_latencies();
     else
@@ -58,10 +58,11 @@ class Report {
     if (sweep_.points.size() > 1)
       html_ += "<details><summary>All metrics</summary>" + sweep_section(object_) + "</details>";
     html_ += "<p>As tables: ";
-    for (const char* name : {kSweepTable, "timeline.csv", "faults.csv", "nodes.csv"})
+    for (const char* name : {verbs::kSweepTable, "timeline.csv", "faults.csv", "nodes.csv"})
       html_ += fmt::format("<a href={0}>{0}</a> ", name);
-    write_text(out_ / kSweepPage, page_html(fmt::format("Parley: {} {}", sweep_.verb, sweep_.file), html_ + "</p>"));
-    return out_ / kSweepPage;
+    experiment::write_text(out_ / verbs::kSweepPage,
+                           explain::page_html(fmt::format("Parley: {} {}", sweep_.verb, sweep_.file), html_ + "</p>"));
+    return out_ / verbs::kSweepPage;
   }
 
  private:
@@ -78,15 +79,15 @@ class Report {
           rows.push_back(std::move(row));
         }
     }
-    write_text(out_ / (member + ".csv"), rows_to_csv(rows, columns));
+    experiment::write_text(out_ / (member + ".csv"), rows_to_csv(rows, columns));
   }
 
   void add_metric(const std::string& metric, const std::string& stem, const char* heading,
-                  const chart::Quantity& quantity) {
+                  const explain::chart::Quantity& quantity) {
     const std::string svg = operations_svg(points_, sweep_, metric, quantity);
     if (svg.empty()) return;
-    write_text(out_ / (stem + ".svg"), svg);
-    html_ += fmt::format("<h2>{}</h2>{}", heading, chart::figure(svg, stem));
+    experiment::write_text(out_ / (stem + ".svg"), svg);
+    html_ += fmt::format("<h2>{}</h2>{}", heading, explain::chart::figure(svg, stem));
   }
 
   void add_operations() {
@@ -129,10 +130,10 @@ class Report {
     }
   }
 
-  void add_figure(const chart::CurveChart& curves, const std::string& stem) {
-    const std::string svg = chart::draw_curves(curves);
-    write_text(out_ / (stem + ".svg"), svg);
-    html_ += chart::figure(svg, stem);
+  void add_figure(const explain::chart::CurveChart& curves, const std::string& stem) {
+    const std::string svg = explain::chart::draw_curves(curves);
+    experiment::write_text(out_ / (stem + ".svg"), svg);
+    html_ += explain::chart::figure(svg, stem);
   }
 
   void add_saturation() {
@@ -194,12 +195,12 @@ class Report {
     for (const char* metric : {"/operations_per_second", "/latency_ms_p50", "/latency_ms_p99"})
       for (const std::string source : {"measured", "predicted"}) columns.push_back(source + metric);
     columns.insert(columns.end(), {"t", "sessions"});
-    write_text(out_ / "prediction.csv", rows_to_csv(prediction.at("points"), columns));
+    experiment::write_text(out_ / "prediction.csv", rows_to_csv(prediction.at("points"), columns));
     html_ +=
         "<h2>Prediction</h2><p class=dim>Rate 0 is a closed loop. Beyond saturation, the predicted latency is that "
         "of the closed loop. The error is that of the throughput there, and of the median latency below.</p>";
     for (const Json& note : prediction.at("notes"))
-      html_ += "<p class=unknown>Note: " + escape_html(note.get<std::string>()) + ".</p>";
+      html_ += "<p class=unknown>Note: " + explain::escape_html(note.get<std::string>()) + ".</p>";
     std::size_t index = 0;
     for (const Json& calibration : prediction.at("calibrations"))
       add_figure(prediction_chart(prediction["points"], calibration.at("series")),
@@ -211,22 +212,24 @@ class Report {
   void add_runs(std::size_t at, bool is_open) {
     const Json& point = sweep_.points[at];
     if (point.at("runs").front().at("nodes").empty()) return;  // simulated
-    html_ += fmt::format("<details{}><summary>{}</summary>", is_open ? " open" : "", escape_html(points_[at].label()));
+    html_ += fmt::format("<details{}><summary>{}</summary>", is_open ? " open" : "",
+                         explain::escape_html(points_[at].label()));
     for (const Json& missed : point.value("missed_faults", Json::array()))
-      html_ += "<p class=unknown>" + escape_html(missed.get<std::string>()) + "</p>";
+      html_ += "<p class=unknown>" + explain::escape_html(missed.get<std::string>()) + "</p>";
     const Json unchecked = point.value("not_checked", Json::object());
     for (const auto& [property, why] : unchecked.items())
-      html_ += "<p class=dim>" + escape_html(property + " was not checked: " + why.get<std::string>()) + "</p>";
+      html_ +=
+          "<p class=dim>" + explain::escape_html(property + " was not checked: " + why.get<std::string>()) + "</p>";
     for (const Json& run : point.at("runs")) {
       const std::string folder = run.at("folder");
-      html_ += fmt::format("<p>Logs and charts: <a href=\"{0}/\">{0}</a></p>", escape_html(folder));
+      html_ += fmt::format("<p>Logs and charts: <a href=\"{0}/\">{0}</a></p>", explain::escape_html(folder));
       if (!run.at("faults").empty())
         html_ +=
             rows_to_html(run["faults"], {"kind", "process", "host", "planned", "happened", "error"}) +
             "<p class=dim>Seconds since the start. A fault without a measured time is injected by the node itself, "
             "at the planned time.</p>";
-      for (const KeptFile& svg : run_charts(run, is_load_)) {
-        write_text(out_ / folder / svg.name, svg.text);
+      for (const experiment::KeptFile& svg : run_charts(run, is_load_)) {
+        experiment::write_text(out_ / folder / svg.name, svg.text);
         if (&run == &point["runs"].front()) html_ += "<div class=scroll>" + svg.text + "</div>\n";
       }
     }

@@ -30,7 +30,7 @@ std::string round_trips_html(const nlohmann::json& hosts) {
 
 nlohmann::json workload_of(const SweepPoint& point) {
   const Experiment& store = point.experiment;
-  const LoadSection load = read_load(store.place());
+  const experiment::LoadSection load = experiment::read_load(store.place());
   std::string note = fmt::format("{}; a tick is {} ms",
                                  load.simulated       ? "simulated"
                                  : store.deploy.shape ? "real nodes, shaped links"
@@ -39,14 +39,15 @@ nlohmann::json workload_of(const SweepPoint& point) {
   for (const std::string section : {"network", "crypto", "processing"})
     if (store.document.contains(section) && (load.simulated || (store.deploy.shape && section == "network")))
       note += fmt::format("; {} {}", section, store.document[section].dump(0));
-  if (!is_store(store)) {
-    const Offer offer = offer_of(store, 0);
+  if (!deploy::is_store(store)) {
+    const deploy::Offer offer = deploy::hosts::offer_of(store, 0);
     note += fmt::format("; processes {} take the requests", fmt::join(offer.processes, ", "));
-    nlohmann::json row{{"curve", series_of(point)}, {"servers", store.n}, {"note", note}};
-    if (has_payload(*request_type(honest_config<Erased>(store).table()))) row["value_bytes"] = load.value_bytes;
+    nlohmann::json row{{"curve", deploy::hosts::series_of(point)}, {"servers", store.n}, {"note", note}};
+    if (deploy::has_payload(*deploy::request_type(modules::honest_config<Erased>(store).table())))
+      row["value_bytes"] = load.value_bytes;
     return row;
   }
-  return {{"curve", series_of(point)},
+  return {{"curve", deploy::hosts::series_of(point)},
           {"servers", store.n},
           {"value_bytes", load.value_bytes},
           {"get:set:cas", load.mix},
@@ -58,11 +59,12 @@ nlohmann::json workload_of(const SweepPoint& point) {
 std::string parameters_html(const std::vector<SweepPoint>& points) {
   std::vector<nlohmann::json> rows;
   for (const SweepPoint& point : points) {
-    const nlohmann::json all = parameters_in_effect(point.experiment);
+    const nlohmann::json all = modules::parameters_in_effect(point.experiment);
     std::string note;
     for (const auto& [name, value] : all.items())
       note += fmt::format("{}{} = {}", note.empty() ? "" : ", ", name, value.dump());
-    if (nlohmann::json row{{"curve", series_of(point)}, {"note", note}}; std::ranges::count(rows, row) == 0)
+    if (nlohmann::json row{{"curve", deploy::hosts::series_of(point)}, {"note", note}};
+        std::ranges::count(rows, row) == 0)
       rows.push_back(std::move(row));
   }
   return "<h3>Parameters, with their defaults</h3>" + rows_to_html(rows, {"curve", "note"});

@@ -49,22 +49,24 @@ std::string matrix_text(const VerdictMatrix& matrix, bool has_colour) {
 std::string matrix_html(const VerdictMatrix& matrix) {
   std::string html = "<h2>Properties by engine</h2><div class=scroll><table><thead><tr><th>property</th>";
   for (const VerdictMatrix::Column& column : matrix.columns)
-    html += fmt::format("<th scope=col>{}</th>", escape_html(column.verb));
+    html += fmt::format("<th scope=col>{}</th>", explain::escape_html(column.verb));
   html += "</tr></thead><tbody>\n";
   for (const std::string& property : matrix.properties) {
-    html += fmt::format("<tr><th scope=row>{}</th>", escape_html(property));
+    html += fmt::format("<tr><th scope=row>{}</th>", explain::escape_html(property));
     for (const VerdictMatrix::Column& column : matrix.columns) {
       const VerdictMatrix::Cell cell = matrix_cell(column, property);
-      html += fmt::format(R"(<td class="{}" title="{}">{}</td>)", escape_html(cell.verdict), escape_html(cell.note),
-                          escape_html(cell.text));
+      html += fmt::format(R"(<td class="{}" title="{}">{}</td>)", explain::escape_html(cell.verdict),
+                          explain::escape_html(cell.note), explain::escape_html(cell.text));
     }
     html += "</tr>\n";
   }
   html += "</tbody></table></div>\n<h2>What each column covers</h2><ul>\n";
   for (const VerdictMatrix::Column& column : matrix.columns)
-    html += fmt::format("<li><b>{}</b>: {}</li>\n", escape_html(column.verb), escape_html(column.covers));
+    html +=
+        fmt::format("<li><b>{}</b>: {}</li>\n", explain::escape_html(column.verb), explain::escape_html(column.covers));
   html += "</ul>\n";
-  for (const std::string& remark : matrix.remarks) html += fmt::format("<p class=dim>{}</p>\n", escape_html(remark));
+  for (const std::string& remark : matrix.remarks)
+    html += fmt::format("<p class=dim>{}</p>\n", explain::escape_html(remark));
   return html;
 }
 

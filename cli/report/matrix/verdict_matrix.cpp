@@ -104,7 +104,7 @@ VerdictMatrix verdict_matrix(const std::vector<nlohmann::json>& results) {
   for (const nlohmann::json& result : results) {
     const std::string verb = text_or_empty(result, "verb");
     if (results.size() < 2 || std::ranges::count(matrix.columns, verb, &VerdictMatrix::Column::verb) > 0) return {};
-    add_matrix_column(result, matrix, verb_row(verb).has(VerbRow::kOfModel) ? model_rows : rows);
+    add_matrix_column(result, matrix, verbs::verb_row(verb).has(verbs::VerbRow::kOfModel) ? model_rows : rows);
     if (matrix.columns.back().covers.empty() || text_or_empty(result, "file") != text_or_empty(results[0], "file"))
       return {};
   }

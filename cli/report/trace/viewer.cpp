@@ -22,9 +22,9 @@ using nlohmann::json;
 constexpr std::size_t kFirstViewedSteps = 5'000;
 constexpr std::size_t kLastViewedSteps = 15'000;
 
-json differences_to_json(const std::vector<explain::Difference>& differences) {
+json differences_to_json(const std::vector<traces::Difference>& differences) {
   json list = json::array();
-  for (const explain::Difference& difference : differences)
+  for (const traces::Difference& difference : differences)
     list.push_back({{"path", difference.path}, {"before", difference.before}, {"after", difference.after}});
   return list;
 }
@@ -37,7 +37,7 @@ class ViewerData {
 
   json build() {
     json data = explanation_to_json(explanation_);
-    const std::size_t count = explain::step_count(trace_);
+    const std::size_t count = traces::step_count(trace_);
     json& steps = data["steps"] = json::array();
     for (std::size_t at = 0; at < count; ++at)
       if (at < kFirstViewedSteps || at + kLastViewedSteps >= count ||
@@ -48,31 +48,31 @@ class ViewerData {
         if (fact.contains("value")) fact["value"] = labelled(fact["value"].get_ref<const std::string&>());
     data["values"] = table();
     data["labels"] = std::move(labels_);
-    add_sources(explanation_.code, data);
+    explain::add_sources(explanation_.code, data);
     data["count"] = count;
     return data;
   }
 
  private:
   // A value that has a one-line label.
-  explain::ValueId labelled(const std::string& text) {
-    const explain::ValueId id = values_.add(*texts_.insert(explain::with_body_type(text)).first);
+  traces::ValueId labelled(const std::string& text) {
+    const traces::ValueId id = values_.add(*texts_.insert(traces::with_body_type(text)).first);
     if (json& label = labels_[std::to_string(id)]; label.is_null()) label = values_.brief(id, explain::kValueWidth);
     return id;
   }
 
   json step(std::size_t at) {
-    const world::TraceStep& step = explain::step_at(trace_, at);
+    const world::TraceStep& step = traces::step_at(trace_, at);
     json item{{"number", at}, {"process", step.process}, {"event", world::name_of(step.kind)}};
     item["tick"] = std::to_string(step.tick);  // JavaScript's numbers have 53 bits
     if (!step.text.empty()) item["value"] = labelled(step.text);
-    if (step.kind != world::EventKind::kStart && !step.text.empty()) item["kind"] = explain::kind_of(step.text);
+    if (step.kind != world::EventKind::kStart && !step.text.empty()) item["kind"] = traces::kind_of(step.text);
     if (step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject) item["from"] = step.from;
     if (past_[at]) item["past"] = true;
     if (at == trace_.steps.size() && trace_.failure) item["failure"] = trace_.failure->what;
     for (const world::TraceSend& send : step.sends)
       item["sends"].push_back({{"to", send.to ? explain::with_names(trace_, explain::process_names(*send.to)) : "all"},
-                               {"kind", explain::kind_of(send.text)},
+                               {"kind", traces::kind_of(send.text)},
                                {"value", labelled(send.text)}});
     for (const std::string& output : step.outputs) item["outputs"].push_back(labelled(output));
     if (const std::optional<std::size_t> sent_at = causality_.sent_at(at)) {
@@ -83,12 +83,12 @@ class ViewerData {
     for (const auto& lie : explain::tamperings_at(explanation_.tamperings, at))
       item["tamperings"].push_back(tampering(lie));
     add_state(at, item);
-    add_step_code(explanation_.code, at, item);
+    explain::add_step_code(explanation_.code, at, item);
     return item;
   }
 
   void add_state(std::size_t at, json& item) {
-    const world::TraceStep& step = explain::step_at(trace_, at);
+    const world::TraceStep& step = traces::step_at(trace_, at);
     const std::optional<std::size_t> before = causality_.state_before(at);
     if (before && !trace_.steps[*before].state_text.empty())
       item["before"] = values_.add_state(trace_.steps[*before].state_text);
@@ -108,9 +108,9 @@ class ViewerData {
   // A leaf is its text. Any other value is [open, close, part...], where a part is an index, after its key if any.
   json table() const {
     json all = json::array();
-    for (const explain::ValueNode& node : values_.nodes()) {
+    for (const traces::ValueNode& node : values_.nodes()) {
       json& entry = all.emplace_back(node.is_leaf ? json(node.text) : json::array({node.open, node.close}));
-      for (const explain::ValuePart& part : node.parts) {
+      for (const traces::ValuePart& part : node.parts) {
         if (!part.key.empty()) entry.push_back(part.key);
         entry.push_back(part.value);
       }
@@ -120,17 +120,17 @@ class ViewerData {
 
   const world::Trace& trace_;
   const explain::Explanation& explanation_;
-  explain::Causality causality_;
+  traces::Causality causality_;
   std::vector<bool> past_;
   std::unordered_set<std::string> texts_;  // which `values_` points into
-  explain::ValueTable values_{explanation_.typed.get()};
+  traces::ValueTable values_{explanation_.typed.get()};
   json labels_ = json::object();
 };
 
 // No text can end the script element or open a comment in it.
 std::string as_script_data(const json& data) {
   std::string text;
-  for (const char c : faults::write_json(data)) c == '<' ? text += "\\u003c" : text += c;
+  for (const char c : support::write_json(data)) c == '<' ? text += "\\u003c" : text += c;
   return text;
 }
 
@@ -142,7 +142,7 @@ json explanation_to_json(const explain::Explanation& explanation) {
               {"configuration", explanation.configuration},
               {"key_steps", explanation.key_steps},
               {"sections", json::array()}};
-  if (const std::optional<explain::Cycle>& cycle = explanation.cycle)
+  if (const std::optional<traces::Cycle>& cycle = explanation.cycle)
     object["cycle"] = {{"from", cycle->from}, {"until", cycle->until}, {"exact", cycle->is_exact}};
   for (const explain::Section& section : explanation.sections) {
     json facts = json::array();
@@ -155,7 +155,7 @@ json explanation_to_json(const explain::Explanation& explanation) {
     }
     object["sections"].push_back({{"title", section.title}, {"facts", std::move(facts)}});
   }
-  add_suspects(explanation.code, object);
+  explain::add_suspects(explanation.code, object);
   return object;
 }
 
@@ -171,10 +171,10 @@ std::string viewer_html(const world::Trace& trace, const explain::Explanation& e
       if (step.contains(role)) names[step.at(role).dump()] = explain::process_name(trace, step.at(role));
   data["replay"] = replay;
   data["findings"] = findings;
-  data["experiment"] = faults::write_json(trace.experiment, 2);
+  data["experiment"] = support::write_json(trace.experiment, 2);
   const std::string title = explanation.property.empty() ? "a run of " + trace.protocol
                                                          : trace.protocol + " violates " + explanation.property;
-  return bare_page_html(
+  return explain::bare_page_html(
       "Parley: " + title, kViewerCss,
       fmt::format("{}<script id=\"data\" type=\"application/json\">{}</script>\n<script>\n{}</script>", kViewerHtml,
                   as_script_data(data), kViewerJs));

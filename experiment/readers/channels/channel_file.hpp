@@ -7,7 +7,7 @@
 
 #include "protocols/channels/channel_terms.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 struct ChannelFile {
   struct Node {
@@ -42,4 +42,4 @@ struct ListedPayment {
 // In order of time.
 std::vector<ListedPayment> parse_cloth_payments(std::string_view text, const std::string& file);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -8,7 +8,7 @@
 #include "net/sim/gml.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 // A program's names for channels::kTermFields; empty for those that it does not write.
@@ -42,7 +42,7 @@ std::uint64_t channel_number(const Place& place, std::uint64_t most) {
   std::uint64_t value = 0;
   const auto [end, error] = std::from_chars(text.data(), last, value);
   if (error != std::errc() || end != last || value > most)
-    place.fail(fmt::format("expected a whole number from 0 to {}, found {}", most, faults::write_json(text)));
+    place.fail(fmt::format("expected a whole number from 0 to {}, found {}", most, support::write_json(text)));
   return value;
 }
 
@@ -236,7 +236,7 @@ std::optional<std::uint64_t> exact_whole(double number, std::uint64_t most) {
 }
 
 ChannelFile parse_channel_json(std::string_view text, const std::string& file) {
-  const nlohmann::json document = faults::parse_json(text, file);
+  const nlohmann::json document = support::parse_json(text, file);
   const Place root(document, file);
   return ChannelJsonReader().read(root.find("result").value_or(root));
 }
@@ -245,4 +245,4 @@ ChannelFile parse_channel_gml(std::string_view text, const std::string& file) {
   return ChannelJsonReader().read(sim::parse_gml_records(text, file), text, file);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

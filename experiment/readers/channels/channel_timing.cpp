@@ -7,7 +7,7 @@
 #include "experiment/readers/network_files.hpp"
 #include "protocols/channels/default_pace.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 // A change of a commitment takes three delays, and two more if it has to wait for a revocation. A node may also start
@@ -134,4 +134,4 @@ void add_channel_timing(nlohmann::json& document, const std::filesystem::path& n
   document.emplace("max_ticks", std::uint64_t{1} << 42);  // a run ends by itself, but an HTLC can last two weeks
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -8,7 +8,7 @@
 #include "experiment/document.hpp"
 #include "protocols/core/traits.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Those of the protocol that the experiment names, if any.
 ProtocolTraits traits_in(const Place& root);
@@ -21,4 +21,4 @@ bool answers_within_grace(const Place& root);
 // correct nodes can lose funds. REQUIRES: the document has parameters, and any schedule is a list. Throws InputError.
 void add_channel_timing(nlohmann::json& document, const std::filesystem::path& name);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

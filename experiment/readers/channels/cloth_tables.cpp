@@ -9,7 +9,7 @@
 #include "support/table_text.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 // The rows below the first one that has all `columns`, in any order.
@@ -49,7 +49,7 @@ class ClothTable {
     const std::string_view rest(end, field.data() + field.size());
     if (error != std::errc() || (!rest.empty() && rest != ".0" && rest != ".00") || value > most)
       fail(fmt::format("expected {} in plain digits, from 0 to {}, found {}", columns_[column], most,
-                       faults::write_json(field)));
+                       support::write_json(field)));
     return value;
   }
 
@@ -136,4 +136,4 @@ std::vector<ListedPayment> parse_cloth_payments(std::string_view text, const std
   return payments;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

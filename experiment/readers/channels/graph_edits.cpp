@@ -3,7 +3,7 @@
 #include <functional>
 #include <set>
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 std::vector<std::vector<std::uint32_t>> channel_peers(const ChannelFile& graph) {
@@ -75,4 +75,4 @@ std::vector<std::vector<std::uint64_t>> attach_jammer(ChannelFile& graph, std::u
   return routes;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

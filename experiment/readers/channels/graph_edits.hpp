@@ -3,7 +3,7 @@
 
 #include "experiment/readers/channels/channel_file.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // As the victim sees it.
 enum class JamDirection : std::uint8_t { kBoth, kOut, kIn };
@@ -20,4 +20,4 @@ ChannelFile part_of_graph(const ChannelFile& graph, std::uint32_t size);
 std::vector<std::vector<std::uint64_t>> attach_jammer(ChannelFile& graph, std::uint32_t victim, std::size_t targets,
                                                       JamDirection direction = JamDirection::kBoth);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

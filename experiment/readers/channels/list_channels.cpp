@@ -18,7 +18,7 @@
 #include "support/json_text.hpp"
 #include "support/text_file.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 constexpr std::size_t kMaxChannelFileMib = 256;
@@ -149,7 +149,7 @@ class ChannelNodeNames {
     if (count == 1) return found->second.front();
     throw InputError(file, place,
                      fmt::format("expected the id or alias of one node, but {} nodes are called {}", count,
-                                 faults::write_json(name)));
+                                 support::write_json(name)));
   }
 
   // Replaces every string at or below `path`.
@@ -264,4 +264,4 @@ void list_channels(nlohmann::json& document, const std::filesystem::path& name) 
   add_channel_timing(document, name);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

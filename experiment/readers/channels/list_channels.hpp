@@ -5,10 +5,10 @@
 
 #include <nlohmann/json.hpp>
 
-namespace parley::cli {
+namespace parley::experiment {
 
 // Replaces the files, topology and node names with lists of numbers, so that traces and hosts need nothing else, and
 // sets n. A second call changes nothing. Throws InputError.
 void list_channels(nlohmann::json& document, const std::filesystem::path& name);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -2,7 +2,7 @@
 
 #include "protocols/core/random.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 namespace {
 
 Rng balance_stream(std::uint64_t seed) {
@@ -41,4 +41,4 @@ std::optional<Experiment> experiment_of_run(const Experiment& experiment, std::u
   return drawn;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

@@ -8,7 +8,7 @@
 #include "experiment/experiment.hpp"
 #include "experiment/readers/channels/channel_file.hpp"
 
-namespace parley::cli {
+namespace parley::experiment {
 
 inline constexpr const char* kUniformChannels = "uniform_channels";
 
@@ -17,4 +17,4 @@ void draw_balances(ChannelFile& graph, std::uint64_t seed);
 // With the balances of the run that has this seed. None if they are the experiment's own.
 std::optional<Experiment> experiment_of_run(const Experiment& experiment, std::uint64_t seed);
 
-}  // namespace parley::cli
+}  // namespace parley::experiment

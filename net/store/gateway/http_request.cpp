@@ -25,7 +25,7 @@ json text_or_null(const std::string& text) {
 template <std::size_t Count>
 std::optional<std::array<std::string, Count>> read_texts(std::string_view body,
                                                          const std::array<const char*, Count>& names) {
-  if (faults::nests_deeper_than(body, 1)) return std::nullopt;
+  if (support::nests_deeper_than(body, 1)) return std::nullopt;
   const json object = json::parse(body, nullptr, false);
   if (!object.is_object() || object.size() != Count) return std::nullopt;
   std::array<std::string, Count> texts;
@@ -80,7 +80,7 @@ std::string_view allowed_methods(std::string_view path) {
 }
 
 HttpReply http_error(unsigned status, std::string_view why) {
-  return {status, faults::write_json({{"error", why}}) + "\n"};
+  return {status, support::write_json({{"error", why}}) + "\n"};
 }
 
 HttpRequest read_http(std::string_view method, std::string_view target, std::string_view body, std::size_t most_bytes) {
@@ -100,7 +100,7 @@ HttpRequest read_http(std::string_view method, std::string_view target, std::str
 HttpReply write_http(const Request& request, const Answer& answer) {
   if (request.call == Call::kGet && answer.text.empty()) return http_error(404, "the key holds nothing");
   const json object{{"key", request.text.name}, {"value", text_or_null(answer.text)}};
-  return {answer.done ? 200U : 409U, faults::write_json(object) + "\n"};
+  return {answer.done ? 200U : 409U, support::write_json(object) + "\n"};
 }
 
 }  // namespace parley::store

@@ -51,7 +51,7 @@ bool is_plain(std::string_view text) {
 }
 
 std::string as_word(const std::string& text) {
-  return is_plain(text) ? text : faults::write_json(text);
+  return is_plain(text) ? text : support::write_json(text);
 }
 
 std::string value_or_none(const Answer& answer) {

@@ -15,7 +15,7 @@
 #include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 std::optional<std::int64_t> bounded_number(std::string_view text) {
@@ -64,7 +64,7 @@ nlohmann::json values_json(const std::vector<UnknownRange>& unknowns, const std:
 }
 
 VerbResult to_verb_result(const SynthesisResult& found, const std::string& file, double seconds) {
-  VerbResult result = empty_result("synthesize", file);
+  VerbResult result = verbs::empty_result("synthesize", file);
   result.seconds = seconds;
   const bool complete = found.undecided.empty() && found.gap.empty();
   const Verdict none = complete ? Verdict::kViolated : Verdict::kUnknown;
@@ -101,18 +101,18 @@ void tell_solutions(const VerbCall& call, const SynthesisResult& found) {
 
 VerbOutcome synthesize_thresholds(const VerbCall& call) {
   const Command& command = call.command;
-  const StopRelay relay(call.stop);
-  keep_freed_memory();
+  const experiment::StopRelay relay(call.stop);
+  verbs::keep_freed_memory();
   StopGuard guard(command, call.listener, "synthesize", "some_values_satisfy_all", relay.token());
   SynthesisOptions options;
   for (const std::string& text : command.own<SynthesizeCommand>().ranges) options.ranges.push_back(range_of(text));
-  options.verify.specs = command.own<VerifyCommand>().specs;
+  options.verify.specs = command.own<verbs::VerifyCommand>().specs;
   options.verify.threads = command.threads;
   if (!command.engine.empty()) options.verify.engine = command.engine;
   options.verify.stop = relay.token();  // which --timeout sets as well
   const ModelTemplate model =
       read_model_template(command.files.front(), thresholds_of(command.own<SynthesizeCommand>().thresholds));
-  print_warnings(model.sample().source);
+  verbs::print_warnings(model.sample().source);
   std::vector<UnknownRange> unknowns;
   for (const std::string& name : model.unknowns()) unknowns.push_back({.name = name});
   options.on_solution = [&](const std::vector<std::int64_t>& values) {
@@ -133,4 +133,4 @@ VerbOutcome synthesize_thresholds(const VerbCall& call) {
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,10 +3,10 @@
 
 #include <string_view>
 
-namespace parley::cli {
+namespace parley::targets {
 
 extern const std::string_view kWalkHtml;
 extern const std::string_view kWalkCss;
 extern const std::string_view kWalkJs;
 
-}  // namespace parley::cli
+}  // namespace parley::targets

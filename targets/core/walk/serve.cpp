@@ -12,7 +12,7 @@
 #include "verbs/core/explore_command.hpp"
 #include "verbs/explore/plain/explore_plain.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -29,16 +29,16 @@ void watch(boost::asio::steady_timer& timer, boost::asio::io_context& io, const 
 
 std::unique_ptr<explore::Walk> begin_walk(const Command& command, Experiment& experiment,
                                           const std::atomic<bool>& stop) {
-  if (experiment.is_plain) return plugin<PlainPlugin>().walk(experiment);
+  if (experiment.is_plain) return modules::plugin<verbs::PlainPlugin>().walk(experiment);
   if (experiment.is_study)
     experiment.place().require("study").fail("expected a protocol or a system: a study has no states to walk through");
-  const ProtocolEntry& entry = find_protocol(experiment);
+  const ProtocolEntry& entry = verbs::find_protocol(experiment);
   entry.validate(experiment);
-  refuse_missing_links(entry, experiment);
+  verbs::refuse_missing_links(entry, experiment);
   if (experiment.explore.faulty)
     throw InputError(experiment.file.string(), "/explore/faulty",
                      "expected none with --serve; name one set in /faults/byzantine");
-  return entry.walk(experiment, verb_options(command, experiment, stop));
+  return entry.walk(experiment, verbs::verb_options(command, experiment, stop));
 }
 
 }  // namespace
@@ -51,13 +51,13 @@ VerbOutcome serve_states(const VerbCall& call, const Experiment& experiment, std
   const std::string place = trace ? site.place_of(*trace) : "";
   boost::asio::io_context io;
   tcp::HttpServer server(
-      io, {"127.0.0.1", command.own<ExploreCommand>().port},
+      io, {"127.0.0.1", command.own<verbs::ExploreCommand>().port},
       [&site](const tcp::HttpRequest& request) { return site.respond(request); }, WalkSite::kLimits);
   listener.answer(fmt::format("http://127.0.0.1:{}/{}\n", server.port(), place));
   boost::asio::steady_timer timer(io);
   watch(timer, io, stop);
   io.run();
-  return only_status(kExitHolds);
+  return only_status(experiment::kExitHolds);
 }
 
 VerbOutcome serve_walk(const VerbCall& call) try {
@@ -65,12 +65,12 @@ VerbOutcome serve_walk(const VerbCall& call) try {
   const std::filesystem::path& file = command.files.front();
   std::optional<world::Trace> trace;
   if (file.string().ends_with(".trace.jsonl")) trace = world::read_trace(file);
-  Experiment experiment = experiment_of(command);
+  Experiment experiment = verbs::experiment_of(command);
   std::unique_ptr<explore::Walk> walk = begin_walk(command, experiment, stop);
   return serve_states(call, experiment, std::move(walk), trace ? &*trace : nullptr);
 } catch (const explore::Interrupted&) {
-  complain("stopped before the page was ready");
-  return only_status(kExitUndecided);
+  support::complain("stopped before the page was ready");
+  return only_status(experiment::kExitUndecided);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

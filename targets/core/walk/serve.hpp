@@ -6,7 +6,7 @@
 #include "checker/explore/walk.hpp"
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // The file is an experiment, or a trace, at whose end the page then begins. Throws InputError and
 // EnvironmentError.
@@ -16,10 +16,10 @@ VerbOutcome serve_walk(const VerbCall& call);
 VerbOutcome serve_states(const VerbCall& call, const Experiment& experiment, std::unique_ptr<explore::Walk> walk,
                          const world::Trace* trace);
 
-struct WalkPlugin : Plugin {
+struct WalkPlugin : modules::Plugin {
   static constexpr const char* kName = "walk";
   decltype(&serve_walk) of_file = serve_walk;
   decltype(&serve_states) of_states = serve_states;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

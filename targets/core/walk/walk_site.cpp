@@ -13,7 +13,7 @@
 #include "support/error.hpp"
 #include "targets/core/walk/assets.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 namespace {
 
@@ -132,7 +132,8 @@ std::string_view name_of(explore::Ending ending) {
 
 std::string diagram_of(const world::Trace& trace) {
   if (trace.steps.empty()) return "";
-  return processes_in(trace) > kMostDrawn ? "Too many processes to draw." : to_svg(trace, {kMostRows});
+  return explain::processes_in(trace) > explain::kMostDrawn ? "Too many processes to draw."
+                                                            : explain::to_svg(trace, {kMostRows});
 }
 
 std::string about(const Experiment& experiment) {
@@ -146,7 +147,7 @@ std::string about(const Experiment& experiment) {
 
 }  // namespace
 
-WalkSite::WalkSite(Experiment experiment, std::unique_ptr<explore::Walk> walk, const std::atomic<bool>& stop)
+targets::WalkSite(Experiment experiment, std::unique_ptr<explore::Walk> walk, const std::atomic<bool>& stop)
     : experiment_(std::move(experiment)),
       walk_(std::move(walk)),
       beginnings_(walk_->at({})->steps.size()),
@@ -212,7 +213,7 @@ HttpAnswer WalkSite::find(const Path& path, std::string_view property) {
   if (!walk_->at(path)) return refuse(404, "the path leaves the states of this experiment");
   explore::Limits limits;
   limits.max_states = kMostSearched;
-  limits.max_bytes = static_cast<std::size_t>(memory_bytes() / 4);
+  limits.max_bytes = static_cast<std::size_t>(experiment::memory_bytes() / 4);
   limits.deadline = std::chrono::steady_clock::now() + kSearch;
   limits.stop = &stop_;
   const explore::FoundWay found = walk_->find(path, static_cast<std::size_t>(wanted - properties.begin()), limits);
@@ -241,4 +242,4 @@ std::string WalkSite::place_of(const world::Trace& trace) {
   return fmt::format("#{}", fmt::join(followed.path, "."));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -18,7 +18,7 @@
 #include "experiment/experiment.hpp"
 #include "net/http/http_server.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 class WalkSite {
  public:
@@ -44,4 +44,4 @@ class WalkSite {
   const std::atomic<bool>& stop_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

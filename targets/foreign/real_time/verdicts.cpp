@@ -32,7 +32,7 @@ std::vector<std::string_view> violations_of(const RealTimeRun& run) {
   return names;
 }
 
-void explain_run(const RealTimeRun& run, cli::VerbResult& result) {
+void explain_run(const RealTimeRun& run, VerbResult& result) {
   std::vector<std::string> lines;
   if (!run.exit.empty()) lines.push_back("node " + run.exit);
   for (std::size_t index = 0; index < WorkloadMonitor::kProperties.size(); ++index)
@@ -45,10 +45,10 @@ void explain_run(const RealTimeRun& run, cli::VerbResult& result) {
     result.lines.emplace_back("no node ever returned a value written at another, so replication was not tested");
 }
 
-cli::PropertyVerdict judge_property(const RealTimeRun& run, std::size_t index) {
+PropertyVerdict judge_property(const RealTimeRun& run, std::size_t index) {
   const PropertyInfo& info = WorkloadMonitor::kProperties[index];
-  const auto verdict = [&](Verdict found, std::string note, cli::VerdictReason reason = {}) {
-    return cli::PropertyVerdict{
+  const auto verdict = [&](Verdict found, std::string note, experiment::VerdictReason reason = {}) {
+    return PropertyVerdict{
         .property = std::string(info.name), .verdict = found, .note = std::move(note), .reason = reason};
   };
   const PropertySet seen = run.monitor.witnessed();
@@ -57,8 +57,8 @@ cli::PropertyVerdict judge_property(const RealTimeRun& run, std::size_t index) {
     return verdict(Verdict::kUnknown, "the machine was overloaded; use fewer nodes, a lower --rate or an idle machine");
   const std::string_view unanswered = run.monitor.unanswered_type();
   if (index == property::kProgress && seen.contains(index) && unanswered.empty())
-    return verdict(Verdict::kHolds, {}, cli::VerdictReason::kWitnessed);
-  if (!run.is_complete) return verdict(Verdict::kUnknown, "the run ended early", cli::VerdictReason::kCutShort);
+    return verdict(Verdict::kHolds, {}, experiment::VerdictReason::kWitnessed);
+  if (!run.is_complete) return verdict(Verdict::kUnknown, "the run ended early", experiment::VerdictReason::kCutShort);
   if (index == property::kProgress)
     return verdict(Verdict::kUnknown, fmt::format("no {} succeeded", seen.contains(index) ? unanswered : "update"));
   if (index == property::kLinearizability && seen.contains(property::kUndecided))
@@ -70,9 +70,9 @@ cli::PropertyVerdict judge_property(const RealTimeRun& run, std::size_t index) {
   if ((index == property::kLinearizability || index == property::kIsolation) && !run.monitor.unread.empty())
     return verdict(Verdict::kUnknown,
                    fmt::format("no final read of key {} succeeded", run.monitor.unread.begin()->first));
-  cli::PropertyVerdict held = verdict(Verdict::kHolds, {});
+  PropertyVerdict held = verdict(Verdict::kHolds, {});
   if (index == property::kIsolation) held.note = fmt::format("{}", fmt::join(transactions.models, ", "));
-  cli::require_evidence(info, run.tested.contains(index), held);
+  experiment::require_evidence(info, run.tested.contains(index), held);
   return held;
 }
 
@@ -97,7 +97,7 @@ void count_run(const RealTimeRun& run, std::map<std::string, double>& metrics) {
 
 // Returns the first rerun that shows the violation again.
 std::optional<RealTimeRun> rerun(const Instance& instance, const world::Trace& trace, const Program& program,
-                                 std::uint32_t reruns, const std::atomic<bool>& stop, cli::VerbResult& result) {
+                                 std::uint32_t reruns, const std::atomic<bool>& stop, VerbResult& result) {
   std::optional<RealTimeRun> first;
   if (reruns == 0) return first;
   double& made = result.metrics["reruns"];
@@ -117,7 +117,7 @@ std::optional<RealTimeRun> rerun(const Instance& instance, const world::Trace& t
   return first;
 }
 
-world::Trace trace_of(const RealTimeRun& run, const cli::Experiment& experiment, const Instance& instance,
+world::Trace trace_of(const RealTimeRun& run, const Experiment& experiment, const Instance& instance,
                       std::uint64_t seed) {
   world::Trace trace;
   trace.protocol = kProtocolName;
@@ -130,8 +130,8 @@ world::Trace trace_of(const RealTimeRun& run, const cli::Experiment& experiment,
   return trace;
 }
 
-std::vector<cli::PropertyVerdict> verdicts_of(const RealTimeRun& run) {
-  std::vector<cli::PropertyVerdict> verdicts;
+std::vector<PropertyVerdict> verdicts_of(const RealTimeRun& run) {
+  std::vector<PropertyVerdict> verdicts;
   for (std::size_t index = 0; index < WorkloadMonitor::kProperties.size(); ++index)
     if (!run.monitor.unpromised().contains(index)) verdicts.push_back(judge_property(run, index));
   if (!run.exit.empty()) verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated});
@@ -160,7 +160,7 @@ std::string read_features(const RealTimeRun& run, const Program& program, const 
 
 }  // namespace
 
-RealTimeRoute::RealTimeRoute(const cli::Experiment& experiment, const Program& program, std::uint32_t reruns,
+RealTimeRoute::RealTimeRoute(const Experiment& experiment, const Program& program, std::uint32_t reruns,
                              const std::atomic<bool>& stop)
     : experiment_(experiment), instance_(instance_of(experiment)), program_(program), reruns_(reruns), stop_(stop) {}
 
@@ -177,18 +177,18 @@ driver::Route RealTimeRoute::repeating(std::uint64_t seed) {
 }
 
 // Such a run cannot be shrunk, so reruns take that place.
-driver::Example RealTimeRoute::example_of(driver::Cause cause, cli::VerbResult found) const {
-  const auto kept = std::make_shared<cli::VerbResult>(std::move(found));
+driver::Example RealTimeRoute::example_of(driver::Cause cause, VerbResult found) const {
+  const auto kept = std::make_shared<VerbResult>(std::move(found));
   driver::Example example{std::move(cause), kept->traces.front().counterexample, [kept](const std::string& stem) {
-                            cli::VerbResult shown = *kept;
+                            VerbResult shown = *kept;
                             shown.traces.front().name.insert(0, stem);
-                            for (cli::KeptFile& file : shown.files) file.name.insert(0, stem);
+                            for (experiment::KeptFile& file : shown.files) file.name.insert(0, stem);
                             return shown;
                           }};
   example.shrink = [this, kept, same = example] {
     try {
       const world::Trace& trace = kept->traces.front().trace;
-      rerun(instance_of(cli::experiment_of(trace, experiment_.file)), trace, program_, reruns_, stop_, *kept);
+      rerun(instance_of(verbs::experiment_of(trace, experiment_.file)), trace, program_, reruns_, stop_, *kept);
     } catch (const EnvironmentError& error) {
       kept->lines.push_back(std::string("a rerun failed: ") + error.what());
     }
@@ -197,15 +197,15 @@ driver::Example RealTimeRoute::example_of(driver::Cause cause, cli::VerbResult f
   return example;
 }
 
-driver::Batch RealTimeRoute::run(const cli::Experiment& experiment, std::uint64_t seed) {
+driver::Batch RealTimeRoute::run(const Experiment& experiment, std::uint64_t seed) {
   const Instance instance = instance_of(experiment);
-  const double cpu_before = driver::cpu_seconds_with_children();
+  const double cpu_before = support::cpu_seconds_with_children();
   program_.remove_logs(instance_.roster);
   RealTimeRun made = run_in_real_time(program_, instance, seed, stop_);
   if (made.wants_extension) throw WantsExtension();
   const bool violates = !violations_of(made).empty();
   driver::Batch batch;
-  batch.spent = {made.is_complete || violates ? 1U : 0U, driver::cpu_seconds_with_children() - cpu_before};
+  batch.spent = {made.is_complete || violates ? 1U : 0U, support::cpu_seconds_with_children() - cpu_before};
   if (batch.spent.runs == 0) batch.ending = driver::Ending::kInterrupt;
   batch.result.verdicts = verdicts_of(made);
   count_run(made, batch.result.metrics);
@@ -213,12 +213,12 @@ driver::Batch RealTimeRoute::run(const cli::Experiment& experiment, std::uint64_
   batch.result.metrics["longest_time_limit"] = instance_.settings.time_limit;
   std::string logs = read_features(made, program_, instance_.roster, batch.features);
   last = std::move(made.record);
-  const cli::PropertyVerdict* undecided = driver::first_undecided(batch.result.verdicts);
+  const PropertyVerdict* undecided = driver::first_undecided(batch.result.verdicts);
   if (!violates && undecided == nullptr) {
     explain_run(made, batch.result);
     return batch;
   }
-  cli::VerbResult found = batch.result;
+  VerbResult found = batch.result;
   explain_run(made, found);
   if (!violates) batch.result.details = found.details;
   found.traces.push_back({".trace.jsonl", trace_of(made, experiment, instance, seed), violates});
@@ -238,7 +238,7 @@ driver::Batch RealTimeRoute::run(const cli::Experiment& experiment, std::uint64_
   return batch;
 }
 
-void RealTimeRoute::conclude(cli::VerbResult& result) const {
+void RealTimeRoute::conclude(VerbResult& result) const {
   result.facts["time"] = "real";
   result.metrics["cpu_us_per_message"] =
       1e6 * result.metrics["cpu_seconds"] / std::max(result.metrics["messages"], 1.0);
@@ -257,14 +257,14 @@ void RealTimeRoute::conclude(cli::VerbResult& result) const {
     if (result.metrics.contains(byzantine_metric(instance_.roster, node)))
       byzantine.push_back(instance_.roster.node_name(node));
   add_byzantine_scope(byzantine, scope);
-  add_scope(scope, result);
+  experiment::add_scope(scope, result);
   report_idle_faults(instance_, struck, result);
 }
 
-cli::VerbResult rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, const Program& program,
-                            std::uint32_t reruns, const std::atomic<bool>& stop) {
+VerbResult rerun_trace(const Experiment& experiment, const world::Trace& trace, const Program& program,
+                       std::uint32_t reruns, const std::atomic<bool>& stop) {
   const auto begin = std::chrono::steady_clock::now();
-  cli::VerbResult result;
+  VerbResult result;
   result.verb = "replay";
   result.file = experiment.file.string();
   result.seed = trace.seed;

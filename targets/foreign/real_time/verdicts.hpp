@@ -20,29 +20,29 @@ class WantsExtension : public EnvironmentError {
 // Runs are made one at a time, because they go by the clock. The arguments must outlive it, and it its routes.
 class RealTimeRoute {
  public:
-  RealTimeRoute(const cli::Experiment& experiment, const Program& program, std::uint32_t reruns,
+  RealTimeRoute(const Experiment& experiment, const Program& program, std::uint32_t reruns,
                 const std::atomic<bool>& stop);
 
   // Their runs throw WantsExtension.
   driver::Route beginning_with(std::uint64_t seed);
   driver::Route repeating(std::uint64_t seed);
   // Adds the scope, and what else follows from the sums of a campaign.
-  void conclude(cli::VerbResult& result) const;
+  void conclude(VerbResult& result) const;
 
   RunRecord last;
 
  private:
-  driver::Batch run(const cli::Experiment& experiment, std::uint64_t seed);
-  driver::Example example_of(driver::Cause cause, cli::VerbResult found) const;
+  driver::Batch run(const Experiment& experiment, std::uint64_t seed);
+  driver::Example example_of(driver::Cause cause, VerbResult found) const;
 
-  const cli::Experiment& experiment_;
+  const Experiment& experiment_;
   Instance instance_;
   const Program& program_;
   std::uint32_t reruns_;
   const std::atomic<bool>& stop_;
 };
 
-cli::VerbResult rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, const Program& program,
-                            std::uint32_t reruns, const std::atomic<bool>& stop);
+VerbResult rerun_trace(const Experiment& experiment, const world::Trace& trace, const Program& program,
+                       std::uint32_t reruns, const std::atomic<bool>& stop);
 
 }  // namespace parley::foreign

@@ -107,12 +107,12 @@ void survey(faults::CampaignOptions& options, const ErasedConfig& config, const 
   use_types_as_kinds(types, options);
 }
 
-void correct_verdicts(const faults::Coverage& coverage, cli::VerbResult& result) {
-  const auto is = [](const cli::PropertyVerdict& verdict, std::size_t index) {
+void correct_verdicts(const faults::Coverage& coverage, VerbResult& result) {
+  const auto is = [](const PropertyVerdict& verdict, std::size_t index) {
     return verdict.property == WorkloadMonitor::kProperties[index].name;
   };
   const std::uint64_t undecided = coverage.witnessed[property::kUndecided];
-  for (cli::PropertyVerdict& verdict : result.verdicts)
+  for (PropertyVerdict& verdict : result.verdicts)
     if (undecided > 0 && (is(verdict, property::kLinearizability) || is(verdict, property::kIsolation)) &&
         verdict.verdict == Verdict::kHolds)
       verdict = {
@@ -145,9 +145,8 @@ void add_tracer_scope(const Instance& instance, world::Scope& scope) {
               "out of reach");
 }
 
-cli::VerbResult undecided_result(const cli::Experiment& experiment, const cli::VerbOptions& verb,
-                                 const std::string& why) {
-  cli::VerbResult result;
+VerbResult undecided_result(const Experiment& experiment, const VerbOptions& verb, const std::string& why) {
+  VerbResult result;
   result.verb = "attack";
   result.file = experiment.file.string();
   result.seed = verb.seed;
@@ -161,7 +160,7 @@ cli::VerbResult undecided_result(const cli::Experiment& experiment, const cli::V
 }
 
 // A step of another program costs about a hundred times as much as a handler, so there are fewer of them.
-void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, const cli::VerbOptions& verb,
+void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, const VerbOptions& verb,
                     NodePool& pool) {
   // With a given plan, faults spread over the whole run instead of its beginning. Clients keep these runs busy.
   options.plan = byzantine_plan(instance);
@@ -284,22 +283,21 @@ class VariantCampaigns {
 
 }  // namespace
 
-void adapt_scenario(faults::CampaignOptions& options, const cli::Experiment& experiment, const cli::VerbOptions& verb,
+void adapt_scenario(faults::CampaignOptions& options, const Experiment& experiment, const VerbOptions& verb,
                     Attachment& attachment) {
   const Instance instance = instance_of(experiment);
   adapt_campaign(options, instance, verb, attachment.pool);
-  if (instance.settings.traced) survey(options, cli::honest_config<Erased>(experiment), instance, attachment.pool);
+  if (instance.settings.traced) survey(options, modules::honest_config<Erased>(experiment), instance, attachment.pool);
   options.kinds.clear();
   options.kind_of = nullptr;
   attachment.pool.defer_known_steps();
 }
 
-cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const cli::VerbOptions& verb,
-                                       Attachment& attachment) {
+VerbResult attack_in_virtual_time(const Experiment& experiment, const VerbOptions& verb, Attachment& attachment) {
   const Instance instance = instance_of(experiment);
-  const ErasedConfig config = cli::honest_config<Erased>(experiment);
+  const ErasedConfig config = modules::honest_config<Erased>(experiment);
   faults::Coverage coverage;
-  const auto run = [&](const cli::Experiment& asked, faults::CampaignOptions options) {
+  const auto run = [&](const Experiment& asked, faults::CampaignOptions options) {
     // The pool's processes know the number of nodes, so a finding is not sought again with fewer.
     if (asked.n != experiment.n) return faults::CampaignResult{};
     adapt_campaign(options, instance, verb, attachment.pool);
@@ -310,16 +308,16 @@ cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const 
     coverage = found.coverage;
     return found;
   };
-  cli::VerbResult result;
+  VerbResult result;
   try {
-    result = cli::attack_with(experiment, verb, WorkloadMonitor::kProperties, run, &cli::honest_config<Erased>);
+    result = verbs::attack_with(experiment, verb, WorkloadMonitor::kProperties, run, &modules::honest_config<Erased>);
   } catch (const Unmodelled& gap) {
     return undecided_result(experiment, verb, gap.what());
   }
   correct_verdicts(coverage, result);
   report_idle_faults(instance, faults_that_struck(coverage), result);
-  for (const cli::KeptTrace& kept : result.traces)
-    explain_trace(cli::experiment_of(kept.trace, experiment.file), kept.trace, attachment, result);
+  for (const experiment::KeptTrace& kept : result.traces)
+    explain_trace(verbs::experiment_of(kept.trace, experiment.file), kept.trace, attachment, result);
   result.metrics["steps_compared"] = static_cast<double>(attachment.pool.compared_steps());
   if (instance.settings.traced) {
     result.metrics["virtual_seconds"] = virtual_seconds(instance, coverage.ticks);
@@ -329,8 +327,8 @@ cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const 
   return result;
 }
 
-void explain_trace(const cli::Experiment& experiment, const world::Trace& trace, Attachment& attachment,
-                   cli::VerbResult& result) {
+void explain_trace(const Experiment& experiment, const world::Trace& trace, Attachment& attachment,
+                   VerbResult& result) {
   const Instance instance = instance_of(experiment);
   WorkloadMonitor monitor = WorkloadMonitor::of(instance);
   RunRecord record;
@@ -345,7 +343,7 @@ void explain_trace(const cli::Experiment& experiment, const world::Trace& trace,
       record.answer(monitor.time, monitor.numbering.id(client, reply.in_reply_to.value_or(0)), reply);
     }
   };
-  cli::find_protocol(experiment).replay(experiment, trace);
+  verbs::find_protocol(experiment).replay(experiment, trace);
   attachment.observer = nullptr;
   result.files.push_back({"history.edn", history_edn(record, instance)});
   if (!attachment.pool.last_exit().empty()) {

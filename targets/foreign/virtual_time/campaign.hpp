@@ -8,15 +8,13 @@
 namespace parley::foreign {
 
 // Fits the run of a scenario, and the campaigns that begin with it, to the attached nodes.
-void adapt_scenario(faults::CampaignOptions& options, const cli::Experiment& experiment, const cli::VerbOptions& verb,
+void adapt_scenario(faults::CampaignOptions& options, const Experiment& experiment, const VerbOptions& verb,
                     Attachment& attachment);
 
 // Throws EnvironmentError if the program breaks the protocol or is not deterministic.
-cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const cli::VerbOptions& verb,
-                                       Attachment& attachment);
+VerbResult attack_in_virtual_time(const Experiment& experiment, const VerbOptions& verb, Attachment& attachment);
 
 // Replays a trace in fresh processes, which keep their standard error. Adds what went wrong in it, and its history.
-void explain_trace(const cli::Experiment& experiment, const world::Trace& trace, Attachment& attachment,
-                   cli::VerbResult& result);
+void explain_trace(const Experiment& experiment, const world::Trace& trace, Attachment& attachment, VerbResult& result);
 
 }  // namespace parley::foreign

@@ -7,14 +7,14 @@
 #include "targets/protocol/verbs.hpp"
 #include "verbs/sweep/run_sweep.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
-VerbOutcome load_once(const VerbCall& call, const HostsCommand& given) {
-  const std::filesystem::path& history = call.command.own<StoreCommand>().history;
-  if (!history.empty()) require_writable(history);
-  VerbOutcome outcome{.result = measure_once(call, given), .page = VerbOutcome::Page::kRealRun};
-  if (!history.empty()) outcome.attempt([&] { deliver_history(call.command); });
+VerbOutcome load_once(const VerbCall& call, const deploy::HostsCommand& given) {
+  const std::filesystem::path& history = call.command.own<deploy::StoreCommand>().history;
+  if (!history.empty()) deploy::require_writable(history);
+  VerbOutcome outcome{.result = deploy::measure_once(call, given), .page = VerbOutcome::Page::kRealRun};
+  if (!history.empty()) outcome.attempt([&] { deploy::deliver_history(call.command); });
   return outcome;
 }
 
@@ -22,15 +22,17 @@ VerbOutcome load_once(const VerbCall& call, const HostsCommand& given) {
 
 VerbOutcome run_on_hosts(const VerbCall& call) {
   const Command& command = call.command;
-  const HostsCommand& given = command.own<HostsCommand>();
-  const auto follow = [&](const StagedFinding& finding) { return follow_on_hosts(command, given, finding, call.stop); };
-  if (!command.verb_has(VerbRow::kOffersLoad) && names_finding(command))
+  const deploy::HostsCommand& given = command.own<deploy::HostsCommand>();
+  const auto follow = [&](const deploy::StagedFinding& finding) {
+    return deploy::follow_on_hosts(command, given, finding, call.stop);
+  };
+  if (!command.verb_has(verbs::VerbRow::kOffersLoad) && names_finding(command))
     return {run_up_finding(command, call.stop, follow)};
-  if (command.verb_has(VerbRow::kOffersLoad) && is_single_local_run(command)) return load_once(call, given);
-  MeasuredSweep measured = measure_on_hosts(call, given);
+  if (command.verb_has(verbs::VerbRow::kOffersLoad) && is_single_local_run(command)) return load_once(call, given);
+  deploy::MeasuredSweep measured = deploy::measure_on_hosts(call, given);
   // Without its page, the same command still finds the finished runs.
-  const auto close = [close = measured.close, page = command.out / kSweepPage](int status) {
-    if (status != kExitUnusable && exists(page)) close();
+  const auto close = [close = measured.close, page = command.out / verbs::kSweepPage](int status) {
+    if (status != experiment::kExitUnusable && exists(page)) close();
     return status;
   };
   return {.result = std::move(measured.result),
@@ -40,4 +42,4 @@ VerbOutcome run_on_hosts(const VerbCall& call) {
           .finally = close};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -8,10 +8,10 @@
 #include "targets/core/option_checks.hpp"
 #include "verbs/sweep/sweep_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
-void add_host_choice(CLI::App& verb, HostsCommand& given, const std::vector<std::string>& excluded) {
+void add_host_choice(CLI::App& verb, deploy::HostsCommand& given, const std::vector<std::string>& excluded) {
   CLI::Option* hosts =
       verb.add_option("--hosts", given.hosts, "run on these hosts: [USER@]HOST[=ADDRESS[:PORT]], separated by commas")
           ->delimiter(',')
@@ -35,10 +35,10 @@ void add_host_choice(CLI::App& verb, HostsCommand& given, const std::vector<std:
 
 // Options override the experiment's section `load`, so it matters which of them were given.
 std::vector<std::string> given_load_settings(const CLI::App& load, const Command& command) {
-  const StoreCommand& store = command.own<StoreCommand>();
+  const deploy::StoreCommand& store = command.own<deploy::StoreCommand>();
   const nlohmann::json values{{"rate", store.rate},
                               {"sessions", store.sessions.value_or(0)},
-                              {"seconds", command.own<ClusterCommand>().seconds},
+                              {"seconds", command.own<deploy::ClusterCommand>().seconds},
                               {"warm_up", store.warm_up},
                               {"mix", store.mix},
                               {"keys", store.keys},
@@ -59,12 +59,12 @@ std::vector<std::string> given_load_settings(const CLI::App& load, const Command
 
 }  // namespace
 
-void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
+void add_hosts_options(CLI::App& app, Command& command, deploy::HostsCommand& given) {
   add_host_choice(*app.get_subcommand("up"), given, {"--netns", "--ssh", "--metrics"});
   CLI::App& load = *app.get_subcommand("load");
   add_host_choice(load, given, {"--cluster", "--judge"});
   load.add_option("--runs", command.runs, "runs per point (default: 1)")->check(CLI::Range(1U, 1'000'000U));
-  load.add_option("--only", command.own<SweepCommand>().only,
+  load.add_option("--only", command.own<verbs::SweepCommand>().only,
                   "run only the sweep points whose label contains TEXT; may be repeated")
       ->allow_extra_args(false);
   CLI::Option* predict =
@@ -84,8 +84,9 @@ void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
   CLI::App& agent = *app.get_subcommand("agent");
   agent.add_option("--drive", given.drive, "generate the load that this file describes")->check(path_name());
   agent
-      .add_option("--with-parent", command.own<NodeCommand>().parent, "exit when the parent with this process id exits")
+      .add_option("--with-parent", command.own<deploy::NodeCommand>().parent,
+                  "exit when the parent with this process id exits")
       ->check(whole_number());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

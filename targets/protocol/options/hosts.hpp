@@ -5,9 +5,9 @@
 
 #include "deploy/hosts/verbs.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // REQUIRES: `app` has the verbs agent, load and up.
-void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given);
+void add_hosts_options(CLI::App& app, Command& command, deploy::HostsCommand& given);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

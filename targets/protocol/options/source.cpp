@@ -4,7 +4,7 @@
 
 #include "targets/core/option_checks.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 void add_source_options(CLI::App& app, SourceCommand& given) {
   for (CLI::App* verb : app.get_subcommands({})) {
@@ -14,11 +14,11 @@ void add_source_options(CLI::App& app, SourceCommand& given) {
     verb->add_flag("--sanitize", given.sanitize, "report memory errors and overflows with their lines")->needs(source);
     verb->add_flag("--compile-commands", given.compile_commands, "write compile_commands.json into the source folder")
         ->needs(source);
-    if (verb_row(verb->get_name()).has(VerbRow::kReplays))
+    if (verbs::verb_row(verb->get_name()).has(verbs::VerbRow::kReplays))
       verb->add_option("--break", given.break_at, "stop in gdb or pdb, in the handler of this step; implies --debug")
           ->check(whole_number())
           ->needs(source);
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -9,7 +9,7 @@ namespace CLI {  // NOLINT(readability-identifier-naming): CLI11's
 class App;
 }
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct SourceCommand {
   bool debug = false;
@@ -22,4 +22,4 @@ struct SourceCommand {
 // To each verb of `app` that shows --source in its help.
 void add_source_options(CLI::App& app, SourceCommand& given);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

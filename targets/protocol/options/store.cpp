@@ -4,20 +4,21 @@
 #include "deploy/store/store_command.hpp"
 #include "targets/core/option_checks.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // What they have in common: the store is a cluster that runs, or one that they start.
 void add_common_options(CLI::App& verb, Command& command) {
-  verb.add_option("--cluster", command.own<ClusterCommand>().cluster,
+  verb.add_option("--cluster", command.own<deploy::ClusterCommand>().cluster,
                   "connect to this running cluster instead of starting an experiment")
       ->check(path_name());
-  StoreCommand& store = command.own<StoreCommand>();
+  deploy::StoreCommand& store = command.own<deploy::StoreCommand>();
   verb.add_option("--id", store.first, "the first client process to run here (default: the cluster's first)")
       ->check(whole_number());
   verb.add_option("--sessions", store.sessions, "how many client processes to run here (default: all)")
       ->check(CLI::Range(1U, 10'000U));
-  verb.add_option("--time-limit,--seconds", command.own<ClusterCommand>().seconds, "stop after this many seconds")
+  verb.add_option("--time-limit,--seconds", command.own<deploy::ClusterCommand>().seconds,
+                  "stop after this many seconds")
       ->check(seconds_within(0.1, 1e9));
   verb.add_flag("--traces", store.traces, "keep traces, and check them if the cluster was started here");
 }
@@ -26,20 +27,21 @@ void add_common_options(CLI::App& verb, Command& command) {
 
 void add_gateway_options(CLI::App& verb, Command& command) {
   add_common_options(verb, command);
-  verb.add_option("--http", command.own<GatewayCommand>().http, "serve HTTP with JSON at HOST:PORT")
+  verb.add_option("--http", command.own<deploy::GatewayCommand>().http, "serve HTTP with JSON at HOST:PORT")
       ->check(not_empty("an address"));
-  verb.add_option("--lines", command.own<GatewayCommand>().lines, "serve the line protocol at HOST:PORT")
+  verb.add_option("--lines", command.own<deploy::GatewayCommand>().lines, "serve the line protocol at HOST:PORT")
       ->check(not_empty("an address"));
-  verb.add_option("--allow-host", command.own<StoreCommand>().allowed_hosts,
+  verb.add_option("--allow-host", command.own<deploy::StoreCommand>().allowed_hosts,
                   "accept this name in Host and Origin; repeatable")
       ->allow_extra_args(false);
-  verb.add_option("--token-file", command.own<StoreCommand>().token_file, "require the token in this file from clients")
+  verb.add_option("--token-file", command.own<deploy::StoreCommand>().token_file,
+                  "require the token in this file from clients")
       ->check(path_name());
 }
 
 void add_load_options(CLI::App& verb, Command& command) {
   add_common_options(verb, command);
-  StoreCommand& store = command.own<StoreCommand>();
+  deploy::StoreCommand& store = command.own<deploy::StoreCommand>();
   verb.add_option("--rate", store.rate, "requests per second in an open loop (default: 0, a closed loop)")
       ->check(number_within(0, 1e7));
   verb.add_option("--warm-up", store.warm_up, "seconds before latencies count (default: 1)")
@@ -60,11 +62,12 @@ void add_member_options(CLI::App& verb, Command& command) {
   verb.get_option("ACTION")->description(
       "list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY, revoke-keys PROCESS, "
       "deal-coin, or found SERVER with that server's --out");
-  verb.add_option("--cluster", command.own<ClusterCommand>().cluster, "the cluster file")
+  verb.add_option("--cluster", command.own<deploy::ClusterCommand>().cluster, "the cluster file")
       ->check(path_name())
       ->required();
-  verb.add_option("--id", command.own<StoreCommand>().first, "the client process to act as; no gateway may be using it")
+  verb.add_option("--id", command.own<deploy::StoreCommand>().first,
+                  "the client process to act as; no gateway may be using it")
       ->check(whole_number());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -5,9 +5,9 @@
 
 #include "verbs/command/command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 void add_gateway_options(CLI::App& verb, Command& command);
 void add_load_options(CLI::App& verb, Command& command);
 void add_member_options(CLI::App& verb, Command& command);
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,9 +3,9 @@
 
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // REQUIRES: attack has --conform and --only.
 void add_scenario_options(CLI::App& app, Command& command);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

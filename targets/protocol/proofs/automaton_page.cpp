@@ -9,7 +9,7 @@
 #include "explain/views/html.hpp"
 #include "explain/views/page_frame.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // In pixels.
@@ -53,7 +53,7 @@ class AutomatonPage {
           "<text x=\"{6}\" y=\"{7}\">{0}</text><title>{8}</title></a>\n",
           derive::location_name(index), corner.first, corner.second, kBoxWidth, kBoxHeight,
           location.stage == derive::Location::Stage::kStuck ? "stuck" : look, corner.first + kBoxWidth / 2,
-          corner.second + kBoxHeight * 2 / 3, escape_html(describe_location(made_, index)));
+          corner.second + kBoxHeight * 2 / 3, explain::escape_html(describe_location(made_, index)));
       width = std::max(width, corner.first + kColumn);
       height = std::max(height, corner.second + kRow);
     }
@@ -70,8 +70,8 @@ class AutomatonPage {
       const derive::DerivedRule& rule = rules_[index];
       const derive::Path& path = path_of(rule);
       html += fmt::format("<tr><td>r{}<td>{}<td>{}<td>{}<td><code>{}</code><td><a href=\"#{}\">line {}</a>\n", index,
-                          link_to(rule.from), link_to(rule.to), escape_html(input_text(path.input)), guard_html(rule),
-                          anchor_of(path.place), path.place.line);
+                          link_to(rule.from), link_to(rule.to), explain::escape_html(input_text(path.input)),
+                          guard_html(rule), anchor_of(path.place), path.place.line);
     }
     html += "</table>\n<h2>Shared variables</h2><table class=derived><tr><th>Name<th>Counts the processes in\n";
     for (derive::Variable index = 0; index < made_.rules.shared.size(); ++index) {
@@ -84,18 +84,19 @@ class AutomatonPage {
     html += "</table>\n<h2>Locations</h2><table class=derived>\n";
     for (const auto& [index, corner] : corners_)
       html += fmt::format("<tr id=\"{0}\"><td>{0}<td>{1}\n", derive::location_name(index),
-                          escape_html(describe_location(made_, index)));
+                          explain::escape_html(describe_location(made_, index)));
     return html + "</table>\n";
   }
 
   std::string sources() const {
     std::string html;
     for (const std::string& file : files_) {
-      html += fmt::format("<h2>{}</h2><pre>", escape_html(file));
+      html += fmt::format("<h2>{}</h2><pre>", explain::escape_html(file));
       std::ifstream in(file);
       std::size_t number = 1;
       for (std::string line; std::getline(in, line); ++number)
-        html += fmt::format("<span id=\"{}\">{:4}  {}</span>\n", anchor_of({file, number}), number, escape_html(line));
+        html += fmt::format("<span id=\"{}\">{:4}  {}</span>\n", anchor_of({file, number}), number,
+                            explain::escape_html(line));
       html += "</pre>\n";
     }
     return html;
@@ -137,7 +138,7 @@ class AutomatonPage {
     for (const derive::Constraint& constraint : rule.guard)
       parts.push_back(
           to_text(constraint, [&](derive::Variable one) { return name_in_automaton(made_.vocabulary, one); }));
-    return parts.empty() ? "true" : escape_html(fmt::to_string(fmt::join(parts, " and ")));
+    return parts.empty() ? "true" : explain::escape_html(fmt::to_string(fmt::join(parts, " and ")));
   }
 
   const derive::Derivation& made_;
@@ -150,17 +151,17 @@ class AutomatonPage {
 
 std::string automaton_page(const derive::Derivation& derivation, const VerbResult& result,
                            const std::string& model_file) {
-  std::string body = kAutomatonStyle + frame_html(to_json(result)) + "<table class=derived>\n";
+  std::string body = kAutomatonStyle + explain::frame_html(experiment::to_json(result)) + "<table class=derived>\n";
   for (const PropertyVerdict& verdict : result.verdicts)
-    body += fmt::format("<tr><td>{0}<td class=\"{1}\">{1}<td>{2}\n", escape_html(verdict.property),
-                        to_string(verdict.verdict), escape_html(verdict.note));
+    body += fmt::format("<tr><td>{0}<td class=\"{1}\">{1}<td>{2}\n", explain::escape_html(verdict.property),
+                        to_string(verdict.verdict), explain::escape_html(verdict.note));
   body += fmt::format(
       "</table>\n<h2>The derived automaton</h2><p>Each arrow is a rule, and links to its source line. "
       "A process in a green location has made an output. <a href=\"./{}\" download>Save it as a .ta "
       "file</a>.</p>\n",
-      escape_html(model_file));
+      explain::escape_html(model_file));
   const AutomatonPage page(derivation);
-  return page_html("The handlers of " + result.file, body + page.drawing() + page.tables() + page.sources());
+  return explain::page_html("The handlers of " + result.file, body + page.drawing() + page.tables() + page.sources());
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -6,10 +6,10 @@
 #include "checker/derive/derive.hpp"
 #include "experiment/result.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // `model_file` lies beside the page.
 std::string automaton_page(const derive::Derivation& derivation, const VerbResult& result,
                            const std::string& model_file);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,7 +7,7 @@
 
 #include "support/cpp_tokens.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::string_view kLongOperators = " == != <= >= <=> && || ++ -- -> << += -= *= /= %= &= |= ^= <<= ";
@@ -28,7 +28,7 @@ bool is_name(std::string_view word) {
 
 }  // namespace
 
-CodeOutline::CodeOutline(std::span<const PlacedToken> tokens) {
+targets::CodeOutline(std::span<const PlacedToken> tokens) {
   for (const PlacedToken& token : tokens) {
     const std::string_view last = word(tokens_.size() - 1);
     const bool adjoins = !last.empty() && std::to_address(last.end()) == token.text.data();
@@ -224,4 +224,4 @@ std::size_t CodeOutline::arguments_of(std::size_t at) const {
   return word(end) == "(" ? end : at + 1;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

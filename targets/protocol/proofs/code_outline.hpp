@@ -7,7 +7,7 @@
 
 #include "targets/protocol/proofs/users_tokens.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 class CodeOutline {
  public:
@@ -73,4 +73,4 @@ class CodeOutline {
   std::set<std::string_view> constants_;  // with the types, and the functions that see only their parameters
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -13,17 +13,17 @@
 #include "support/contain.hpp"
 #include "targets/protocol/proofs/symbolic_build.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // The largest t at which the two builds are compared. A walk's length grows with n.
 constexpr std::uint32_t kLargestCompared = 8;
 
 // None if validate() refuses that size, be it by a failure.
-std::optional<ErasedConfig> config_at(const ProtocolModule& module, const Experiment& experiment, std::uint32_t n,
-                                      std::uint32_t t) {
-  const auto read = [&](const ParameterType& type, void* config) {
-    parameters_detail::read_object(experiment.parameters(), type, config, true);
+std::optional<ErasedConfig> config_at(const modules::ProtocolModule& module, const Experiment& experiment,
+                                      std::uint32_t n, std::uint32_t t) {
+  const auto read = [&](const experiment::ParameterType& type, void* config) {
+    experiment::parameters_detail::read_object(experiment.parameters(), type, config, true);
   };
   ErasedConfig config = module.configure({n, t, experiment.network.topology, read});
   constexpr std::uint32_t kWithinOneStep = 0;
@@ -34,7 +34,7 @@ std::optional<ErasedConfig> config_at(const ProtocolModule& module, const Experi
 
 // The greatest r such that validate() accepts no n <= r * t, at these t. The scope names it. With the last t, every n
 // has the processes that the parameters name.
-std::int64_t resilience_of(const ProtocolModule& module, const Experiment& experiment) {
+std::int64_t resilience_of(const modules::ProtocolModule& module, const Experiment& experiment) {
   constexpr std::uint32_t kMostResilience = 10;
   constexpr std::uint32_t kLargestTried = 1000;  // each of up to ten times as many sizes is configured
   std::optional<std::uint32_t> least;
@@ -48,7 +48,7 @@ std::int64_t resilience_of(const ProtocolModule& module, const Experiment& exper
 }
 
 // For each t, the three least n give every remainder of a division by 2 or 3, and a fourth lies far from the bound.
-std::vector<ErasedConfig> compared_instances(const ProtocolModule& module, const Experiment& experiment,
+std::vector<ErasedConfig> compared_instances(const modules::ProtocolModule& module, const Experiment& experiment,
                                              const derive::cpp::Code& code) {
   const auto least_n = [&](std::uint32_t t) {
     const std::int64_t last_name = code.names.empty() ? 0 : *code.names.rbegin();
@@ -59,7 +59,7 @@ std::vector<ErasedConfig> compared_instances(const ProtocolModule& module, const
     for (const std::uint32_t n : {least_n(t), least_n(t) + 1, least_n(t) + 2, 2 * least_n(t)})
       if (auto config = config_at(module, experiment, n, t)) instances.push_back(*std::move(config));
   if (experiment.t >= 1 && experiment.n >= least_n(static_cast<std::uint32_t>(experiment.t)))
-    instances.push_back(honest_config<Erased>(experiment));
+    instances.push_back(modules::honest_config<Erased>(experiment));
   if (instances.empty())
     throw code.places->obstacle_at(code.places->of_word("validate"),
                                    "validate refuses each small size at which the two builds would be compared; give "
@@ -71,10 +71,12 @@ std::vector<ErasedConfig> compared_instances(const ProtocolModule& module, const
 class WithoutProbe {
  public:
   WithoutProbe(const ProtocolTable& table, std::filesystem::path folder) : table_(table), folder_(std::move(folder)) {
-    offer_probe(table_, [] { return std::filesystem::path(); });
+    modules::offer_probe(table_, [] { return std::filesystem::path(); });
   }
   ~WithoutProbe() {
-    offer_probe(table_, [folder = folder_] { return probe_of_source(folder, {.sanitize = is_sanitizing()}); });
+    modules::offer_probe(table_, [folder = folder_] {
+      return modules::probe_of_source(folder, {.sanitize = modules::is_sanitizing()});
+    });
   }
   WithoutProbe(const WithoutProbe&) = delete;
   WithoutProbe& operator=(const WithoutProbe&) = delete;
@@ -88,12 +90,12 @@ class CompiledHandlers final : public derive::Handlers {
  public:
   CompiledHandlers(const std::filesystem::path& folder, const Experiment& experiment, const std::atomic<bool>* stop)
       : experiment_(experiment),
-        folder_(read_source_folder(folder, installation().includes)),
+        folder_(modules::read_source_folder(folder, modules::installation().includes)),
         places_(folder_),
-        without_probe_(*loaded_module(experiment.protocol).table, folder) {
+        without_probe_(*modules::loaded_module(experiment.protocol).table, folder) {
     try {
-      const ProtocolModule& module = loaded_module(experiment.protocol);
-      const ErasedConfig config = honest_config<Erased>(experiment);
+      const modules::ProtocolModule& module = modules::loaded_module(experiment.protocol);
+      const ErasedConfig config = modules::honest_config<Erased>(experiment);
       require_equal_servers(module, config);
       const auto& values = module.table->values;
       derive::cpp::require_plain_values(*values[value_slot::kMessage].type, *values[value_slot::kTimer].type,
@@ -124,12 +126,13 @@ class CompiledHandlers final : public derive::Handlers {
   void test_contract() override {
     derive::cpp::Code code = code_;
     code.stop = nullptr;  // it is brief, and a proof stands although another property has used up the time
-    derive::cpp::require_equal_builds(code, {std::from_range, machine_->integers()},
-                                      compared_instances(loaded_module(experiment_.protocol), experiment_, code_));
+    derive::cpp::require_equal_builds(
+        code, {std::from_range, machine_->integers()},
+        compared_instances(modules::loaded_module(experiment_.protocol), experiment_, code_));
   }
 
  private:
-  void require_equal_servers(const ProtocolModule& module, const ErasedConfig& config) {
+  void require_equal_servers(const modules::ProtocolModule& module, const ErasedConfig& config) {
     if (module.takes_topology || config.clients > 0 || !config.erased_stake.empty())
       throw places_.obstacle_at(places_.of_word("Config"),
                                 "stake, topologies and clients are not followed; prove a version with n equal servers");
@@ -140,18 +143,19 @@ class CompiledHandlers final : public derive::Handlers {
   // It stays loaded until the program ends, as modules do.
   void load(const Experiment& experiment) {
     places_.build = symbolic_build_of(folder_, places_);
-    if (has_user_source_changed())
+    if (modules::has_user_source_changed())
       throw InputError(folder_.root.string(), "", "the files keep changing while they are compiled");
     void* handle = dlopen(places_.build.c_str(), RTLD_NOW | RTLD_LOCAL);
     if (handle == nullptr)  // NOLINTNEXTLINE(concurrency-mt-unsafe): glibc keeps the message per thread
       throw EnvironmentError("cannot load the symbolic build: " + std::string(dlerror()));
     code_.exported = static_cast<const derive::cpp::Export*>(dlsym(handle, "parley_symbolic"));
-    const auto* type = static_cast<const ParameterType* const*>(dlsym(handle, "parley_symbolic_parameters"));
+    const auto* type =
+        static_cast<const experiment::ParameterType* const*>(dlsym(handle, "parley_symbolic_parameters"));
     const auto* has_lookups = static_cast<const bool*>(dlsym(handle, "parley_symbolic_has_lookups"));
     check(code_.exported != nullptr && type != nullptr && has_lookups != nullptr, "a symbolic build has its exports");
     code_.has_lookups = *has_lookups;
     code_.read_parameters = [&experiment, type](void* config) {
-      parameters_detail::read_object(experiment.parameters(), **type, config, true);
+      experiment::parameters_detail::read_object(experiment.parameters(), **type, config, true);
     };
     code_.places = &places_;
     const derive::cpp::Export& exported = *code_.exported;
@@ -159,7 +163,7 @@ class CompiledHandlers final : public derive::Handlers {
   }
 
   const Experiment& experiment_;
-  SourceFolder folder_;
+  modules::SourceFolder folder_;
   SourcePlaces places_;
   WithoutProbe without_probe_;
   derive::cpp::Code code_;
@@ -179,9 +183,9 @@ world::Scope scope_of_compiled_handlers(const Experiment& experiment) {
   world::Scope scope;
   scope.limit("overflow", true, "n up to a million, where no Count overflows");
   scope.limit("builds", true, "that the symbolic build equals the ordinary one is only tested, by random steps");
-  scope.limit("apply", loaded_module(experiment.protocol).table->facts.has_records,
+  scope.limit("apply", modules::loaded_module(experiment.protocol).table->facts.has_records,
               "apply is not followed, so a failure in it may be missed");
   return scope;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

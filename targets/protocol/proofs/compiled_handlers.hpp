@@ -8,7 +8,7 @@
 #include "experiment/experiment.hpp"
 #include "net/world/scope.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Compiles the symbolic build. What prevents a proof is thrown by begin().
 // REQUIRES: the plain build is loaded, and the experiment is valid.
@@ -18,4 +18,4 @@ std::unique_ptr<derive::Handlers> compiled_handlers(const std::filesystem::path&
 // What a proof of them leaves out or trusts, beyond that of any language.
 world::Scope scope_of_compiled_handlers(const Experiment& experiment);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

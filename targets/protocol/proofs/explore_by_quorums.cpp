@@ -14,13 +14,13 @@
 #include "verbs/verify/handlers/explore_quorums.hpp"
 #include "verbs/verify/handlers/prove_handlers.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // The first that the automaton does not express; empty if there is none.
 std::string setting_beyond_quorums(const Experiment& experiment, const VerbOptions& verb) {
-  const ExploreSection& section = experiment.explore;
-  const ScheduleSettings schedule = schedule_settings(experiment);
+  const experiment::ExploreSection& section = experiment.explore;
+  const experiment::ScheduleSettings schedule = experiment::schedule_settings(experiment);
   for (const auto& [name, is_given] : {std::pair{"explore/crashes", section.crashes > 0},
                                        {"explore/losses", section.losses > 0},
                                        {"explore/duplications", section.duplications > 0},
@@ -39,15 +39,15 @@ std::string setting_beyond_quorums(const Experiment& experiment, const VerbOptio
 
 // A violation that the search by messages has found stands, whatever the other says.
 void add_verdicts_by_quorums(const VerbResult& by_quorums, VerbResult& result) {
-  if (std::ranges::any_of(result.traces, &KeptTrace::counterexample)) return;
+  if (std::ranges::any_of(result.traces, &experiment::KeptTrace::counterexample)) return;
   for (PropertyVerdict& verdict : result.verdicts) {
     const auto other = std::ranges::find(by_quorums.verdicts, verdict.property, &PropertyVerdict::property);
     if (other == by_quorums.verdicts.end()) continue;
-    const bool is_cut_short = verdict.verdict == Verdict::kUnknown && !is_untested(verdict);
+    const bool is_cut_short = verdict.verdict == Verdict::kUnknown && !experiment::is_untested(verdict);
     if (is_cut_short && other->verdict == Verdict::kHolds) {
       verdict = *other;
-      add_scope({{}, {}, scope_of(by_quorums).limits}, result);
-    } else if (is_cut_short && other->reason == VerdictReason::kNone) {
+      experiment::add_scope({{}, {}, experiment::scope_of(by_quorums).limits}, result);
+    } else if (is_cut_short && other->reason == experiment::VerdictReason::kNone) {
       result.lines.push_back("a search by quorums left " + verdict.property + " open: " + other->note);
     }
   }
@@ -57,27 +57,29 @@ void add_verdicts_by_quorums(const VerbResult& by_quorums, VerbResult& result) {
 
 VerbOutcome explore_by_quorums(const VerbCall& call) {
   const Command& command = call.command;
-  const HostedProtocol* hosted = hosted_protocol();
+  const verbs::HostedProtocol* hosted = verbs::hosted_protocol();
   if (hosted == nullptr || hosted->run_symbolically == nullptr)
     throw InputError("command line", "--engine", "expected another engine; quorums needs a protocol in Python");
-  const Experiment experiment = read_instances(command).front().experiment;
-  const VerbOptions verb = verb_options(command, experiment, call.stop);
-  const bool is_asked = command.engine == kByQuorums;
+  const Experiment experiment = verbs::read_instances(command).front().experiment;
+  const VerbOptions verb = verbs::verb_options(command, experiment, call.stop);
+  const bool is_asked = command.engine == verbs::kByQuorums;
   VerbResult by_quorums;
   if (const std::string setting = setting_beyond_quorums(experiment, verb); setting.empty()) {
     Experiment explored = experiment.explored();
-    find_protocol(explored).validate(explored);
+    verbs::find_protocol(explored).validate(explored);
     const auto handlers = derive::remote_handlers(hosted->run_symbolically(explored), explored.explore.values);
-    by_quorums = explore_quorums(*handlers, explored, verb);
+    by_quorums = verbs::explore_quorums(*handlers, explored, verb);
     by_quorums.file = experiment.file.string();
     by_quorums.seed = verb.seed;
-    if (is_asked || call.stop || exit_status(by_quorums) != kExitUndecided) return {std::move(by_quorums)};
+    if (is_asked || call.stop || experiment::exit_status(by_quorums) != experiment::kExitUndecided)
+      return {std::move(by_quorums)};
   } else if (is_asked) {
     throw InputError("command line", "--engine", "expected another engine; quorums does not support " + setting);
   }
-  VerbResult result = with_scenarios(explore_faulty_sets(find_protocol(experiment), experiment, verb));
+  VerbResult result =
+      verbs::with_scenarios(verbs::explore_faulty_sets(verbs::find_protocol(experiment), experiment, verb));
   add_verdicts_by_quorums(by_quorums, result);
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

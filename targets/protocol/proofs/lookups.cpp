@@ -3,7 +3,7 @@
 #include "support/cpp_tokens.hpp"
 #include "targets/protocol/proofs/code_outline.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // Whether the expression that ends at `last` may be a table with fixed entries, unlike a tally of the state.
@@ -66,4 +66,4 @@ bool has_lookups(std::string_view preprocessed) {
   return false;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

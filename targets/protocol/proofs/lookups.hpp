@@ -4,9 +4,9 @@
 
 #include <string_view>
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Whether the code indexes such a table, shifts, or takes a remainder or some bits. It takes what users_tokens() takes.
 bool has_lookups(std::string_view preprocessed);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,14 +7,14 @@
 
 #include "support/cpp_tokens.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::size_t kEndless = SIZE_MAX;
 
 }  // namespace
 
-MapUses::MapUses(const CodeOutline& code) : code_(code) {
+targets::MapUses(const CodeOutline& code) : code_(code) {
   const auto all = std::views::iota(0UZ, code.tokens().size());
   for (const std::size_t at : all) {
     if (types_.contains(word(at))) note_declared(at);
@@ -132,4 +132,4 @@ bool MapUses::sees_keys(std::size_t at) const {
   return taken < map->second && !leads_to_field;  // which has a name of its own
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,7 +7,7 @@
 
 #include "targets/protocol/proofs/code_outline.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 class MapUses {
  public:
@@ -42,4 +42,4 @@ class MapUses {
   Names seers_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -4,7 +4,7 @@
 
 #include "targets/protocol/proofs/map_uses.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::string_view kUnorderedOperators = " + - * / % == != < > <= >= <=> ";
@@ -117,4 +117,4 @@ std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToke
   return std::nullopt;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

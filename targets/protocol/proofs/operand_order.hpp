@@ -8,9 +8,9 @@
 
 #include "targets/protocol/proofs/users_tokens.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // The first token that may write in such an expression.
 std::optional<PlacedToken> write_in_unordered_operand(std::span<const PlacedToken> tokens);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

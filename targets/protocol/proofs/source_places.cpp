@@ -9,7 +9,7 @@
 #include "modules/tool.hpp"
 #include "support/cpp_tokens.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // 0 if the line lacks the word, and most where it looks like the word's declaration.
@@ -47,7 +47,7 @@ bool is_scalable(std::string_view function, std::string_view file) {
 
 }  // namespace
 
-SourcePlaces::SourcePlaces(const SourceFolder& folder) : files_{folder.protocol} {
+targets::SourcePlaces(const modules::SourceFolder& folder) : files_{folder.protocol} {
   files_.insert(files_.end(), folder.headers.begin(), folder.headers.end());
   files_.insert(files_.end(), folder.sources.begin(), folder.sources.end());
 }
@@ -76,7 +76,7 @@ const std::string& SourcePlaces::lines_of(std::span<void* const> stack) {
     if (Dl_info module{}; dladdr(address, &module) != 0 && build == module.dli_fname)
       command.push_back(fmt::format("{:#x}", static_cast<char*>(address) - static_cast<char*>(module.dli_fbase) - 1));
   const auto [entry, is_new] = stacks_.try_emplace(command);
-  if (is_new && command.size() > without_addresses) entry->second = run_until_stopped(command, nullptr).output;
+  if (is_new && command.size() > without_addresses) entry->second = modules::run_until_stopped(command, nullptr).output;
   return entry->second;
 }
 
@@ -115,4 +115,4 @@ std::optional<derive::SourceLine> SourcePlaces::first_in(std::string_view output
   return first;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,11 +7,11 @@
 #include "checker/derive/cpp/machine.hpp"
 #include "modules/compiled/source_folder.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 class SourcePlaces final : public derive::cpp::Places {
  public:
-  explicit SourcePlaces(const SourceFolder& folder);
+  explicit SourcePlaces(const modules::SourceFolder& folder);
 
   // Failing that, the first line of the protocol's header.
   derive::SourceLine of_word(std::string_view word) override;
@@ -33,4 +33,4 @@ class SourcePlaces final : public derive::cpp::Places {
   std::map<std::vector<std::string>, std::string> stacks_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -19,23 +19,24 @@
 #include "targets/protocol/proofs/lookups.hpp"
 #include "targets/protocol/proofs/unseen_access.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 class SymbolicBuild {
  public:
-  SymbolicBuild(const SourceFolder& folder, SourcePlaces& places) : folder_(folder), places_(places) {}
+  SymbolicBuild(const modules::SourceFolder& folder, SourcePlaces& places) : folder_(folder), places_(places) {}
 
   std::filesystem::path run() const {
-    const Toolchain toolchain = describe_toolchain(flags_);
+    const modules::Toolchain toolchain = modules::describe_toolchain(flags_);
     std::vector<std::string> search_path = toolchain.search_path;
     search_path.insert(search_path.begin(), folder_.root);
     const std::filesystem::path entry = write_entry_point();
     // The library holds the checks that an object in the cache has passed.
-    const std::string key = digest_of(with_flags({entry, toolchain.identity, file_identity(installation().library)}));
+    const std::string key = modules::digest_of(
+        with_flags({entry, toolchain.identity, modules::file_identity(modules::installation().library)}));
     std::filesystem::path object = cache_.find_object(key, search_path).file;
     if (object.empty()) {
-      note_build("compiling " + folder_.protocol.stem().string() + " with symbolic values");
+      modules::note_build("compiling " + folder_.protocol.stem().string() + " with symbolic values");
       object = cache_.keep_object(key, compile(entry, key), search_path).file;
       if (object.empty())
         throw InputError(folder_.root.string(), "", "the files keep changing while they are compiled");
@@ -43,9 +44,9 @@ class SymbolicBuild {
     // What it imports, the program has.
     const std::string name = object.stem().string() + ".so";
     if (!exists(cache_.entry(name))) {
-      run_tools(
-          {{flags_.front(), "-shared", "-Wl,-Bsymbolic", object, installation().library, "-o", cache_.draft(name)}},
-          folder_.root.string() + ": the symbolic build does not link");
+      modules::run_tools({{flags_.front(), "-shared", "-Wl,-Bsymbolic", object, modules::installation().library, "-o",
+                           cache_.draft(name)}},
+                         folder_.root.string() + ": the symbolic build does not link");
       cache_.publish(name, name);
     }
     return cache_.entry(name);
@@ -63,17 +64,18 @@ class SymbolicBuild {
     std::string includes = fmt::format("#include \"{}\"\n", folder_.protocol.string());
     for (const std::filesystem::path& file : folder_.sources)
       if (file != folder_.refinement) includes += fmt::format("#include \"{}\"\n", file.string());
-    std::string text = faults::read_file(installation().includes.front() / "modules/compiled/symbolic_module.cpp.in");
+    std::string text =
+        support::read_file(modules::installation().includes.front() / "modules/compiled/symbolic_module.cpp.in");
     replace_all(text, "@NAME@", folder_.protocol.stem().string());
     replace_all(text, "@INCLUDES@", includes);
-    return cache_.write(digest_of({text}) + ".cpp", text);
+    return cache_.write(modules::digest_of({text}) + ".cpp", text);
   }
 
   // The plain build has compiled, so an error is about the symbolic types.
   void run_compiler(const std::vector<std::string>& arguments) const {
-    const ToolRun run = run_until_stopped(with_flags(arguments), nullptr);
+    const modules::ToolRun run = modules::run_until_stopped(with_flags(arguments), nullptr);
     if (run.status == 0) return;
-    if (WIFSIGNALED(run.status)) throw BuildInterrupted();
+    if (WIFSIGNALED(run.status)) throw modules::BuildInterrupted();
     if (run.output.find("Parley: n and t are no Counts") != std::string::npos)
       throw places_.obstacle_at(places_.of_word("Config"),
                                 "a proof cannot follow plain numbers; include \"parley/count.hpp\", and declare both "
@@ -101,13 +103,13 @@ class SymbolicBuild {
 
   // Returns the time at which the compiler started.
   std::filesystem::file_time_type compile(const std::filesystem::path& entry, const std::string& key) const {
-    const DeadlinePause pause;
+    const experiment::DeadlinePause pause;
     const std::filesystem::path expanded = cache_.draft(key + ".ii");
     run_compiler({"-w", "-E", entry, "-o", expanded});
     std::ostringstream text;
     text << std::ifstream(expanded).rdbuf();
-    const std::string enums = enum_definitions_header(find_enum_definitions(text.view()));
-    const std::filesystem::path enums_header = cache_.write(digest_of({enums}) + ".hpp", enums);
+    const std::string enums = modules::enum_definitions_header(modules::find_enum_definitions(text.view()));
+    const std::filesystem::path enums_header = cache_.write(modules::digest_of({enums}) + ".hpp", enums);
     const std::filesystem::file_time_type started = cache_.now();
     // With -fwhole-program, the object has only what a handler can reach. Without optimisation, each call has its line.
     const std::filesystem::path object = cache_.draft(key + ".o");
@@ -117,23 +119,24 @@ class SymbolicBuild {
                   enums_header, "-MD", "-MT", "object", "-MF", cache_.draft(key + ".d"), "-c", entry, "-o", object,
                   fmt::format("-DPARLEY_HAS_LOOKUPS={}", has_lookups(text.view()))});
     refuse(unseen_access_in_code(text.view()));
-    const std::string symbols = tool_output({"nm", "--demangle", "--format=sysv", object}, "a proof needs GNU nm");
+    const std::string symbols =
+        modules::tool_output({"nm", "--demangle", "--format=sysv", object}, "a proof needs GNU nm");
     if (symbols.find("parley_symbolic_parameters|") == std::string::npos)
       throw EnvironmentError("a proof needs GNU nm, to see what the handlers call");
     refuse(unseen_access_in_symbols(symbols));
     return started;
   }
 
-  const SourceFolder& folder_;
+  const modules::SourceFolder& folder_;
   SourcePlaces& places_;
-  std::vector<std::string> flags_ = compile_command_of(folder_.root);
-  BuildCache cache_;
+  std::vector<std::string> flags_ = modules::compile_command_of(folder_.root);
+  modules::BuildCache cache_;
 };
 
 }  // namespace
 
-std::filesystem::path symbolic_build_of(const SourceFolder& folder, SourcePlaces& places) {
+std::filesystem::path symbolic_build_of(const modules::SourceFolder& folder, SourcePlaces& places) {
   return SymbolicBuild(folder, places).run();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,10 +3,10 @@
 
 #include "targets/protocol/proofs/source_places.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // The shared object, from the cache if it is there. Throws NotDerivable if the folder does not compile so, or if its
 // code could get past those types; EnvironmentError and BuildInterrupted as other builds do.
-std::filesystem::path symbolic_build_of(const SourceFolder& folder, SourcePlaces& places);
+std::filesystem::path symbolic_build_of(const modules::SourceFolder& folder, SourcePlaces& places);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

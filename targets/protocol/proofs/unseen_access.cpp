@@ -7,7 +7,7 @@
 #include "support/cpp_tokens.hpp"
 #include "targets/protocol/proofs/operand_order.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 constexpr std::string_view kWordsOfBytes =
@@ -180,4 +180,4 @@ std::optional<UnseenAccess> unseen_access_in_symbols(std::string_view symbols) {
   return std::nullopt;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

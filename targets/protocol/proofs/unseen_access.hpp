@@ -9,7 +9,7 @@
 
 #include "checker/derive/handlers.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct UnseenAccess {
   std::string advice;
@@ -22,4 +22,4 @@ std::optional<UnseenAccess> unseen_access_in_code(std::string_view preprocessed)
 // In what `nm --demangle --format=sysv` prints for its object.
 std::optional<UnseenAccess> unseen_access_in_symbols(std::string_view symbols);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

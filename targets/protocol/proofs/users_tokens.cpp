@@ -4,7 +4,7 @@
 
 #include "support/cpp_tokens.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 std::vector<PlacedToken> users_tokens(std::string_view text) {
   std::vector<PlacedToken> found;
@@ -36,4 +36,4 @@ bool is_among(std::string_view word, std::string_view words) {
   return false;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

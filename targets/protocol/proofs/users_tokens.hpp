@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-namespace parley::cli {
+namespace parley::targets {
 
 struct PlacedToken {
   std::string_view text;
@@ -18,4 +18,4 @@ std::vector<PlacedToken> users_tokens(std::string_view text);
 // `words` has a space before and after each.
 bool is_among(std::string_view word, std::string_view words);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,9 +3,9 @@
 
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // With --engine quorums, only that search. Otherwise the search by messages follows for what it leaves open.
 VerbOutcome explore_by_quorums(const VerbCall& call);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -15,7 +15,7 @@
 #include "verbs/verify/verify_command.hpp"
 #include "verbs/verify/verify_models.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 // For the derivation and for each property, without --timeout. Most take under a second.
@@ -26,7 +26,7 @@ void refuse_options_of_models(const Command& command) {
   const bool names_part_of_model = !finite.invariants.empty() || !finite.temporal.empty() || !finite.config.empty() ||
                                    finite.deadlock ||
                                    !(finite.inductive + finite.init + finite.next + finite.cinit + finite.main).empty();
-  const VerifyCommand& given = command.own<VerifyCommand>();
+  const verbs::VerifyCommand& given = command.own<verbs::VerifyCommand>();
   if (!given.resilience.empty() || !given.certificate.empty() || given.tightest || given.vacuity || given.infer ||
       given.depth || names_part_of_model)
     throw InputError(command.source.string(), "",
@@ -38,24 +38,25 @@ void refuse_options_of_models(const Command& command) {
 
 VerbOutcome verify_handlers(const VerbCall& call) {
   const auto& [command, stop, listener] = call;
-  const HostedProtocol* hosted = hosted_protocol();
+  const verbs::HostedProtocol* hosted = verbs::hosted_protocol();
   if (hosted == nullptr ? !is_directory(command.source) : hosted->run_symbolically == nullptr)
     throw InputError(command.source.string(), "",
                      "only handlers in Python, or in a folder of C++, are proved without a model; see docs/conform.md "
                      "for the others");
   refuse_options_of_models(command);
-  keep_freed_memory();
-  Experiment experiment = experiment_of(command);
-  find_protocol(experiment).validate(experiment);
-  if (loaded_module(experiment.protocol).table->facts.is_synchronous)
+  verbs::keep_freed_memory();
+  Experiment experiment = verbs::experiment_of(command);
+  verbs::find_protocol(experiment).validate(experiment);
+  if (modules::loaded_module(experiment.protocol).table->facts.is_synchronous)
     throw InputError(command.source.string(), "kSynchronous",
                      "expected a protocol without synchronous rounds, since a proof lets timers fire at any time; "
                      "use attack or explore");
   const auto handlers = hosted == nullptr
                             ? compiled_handlers(command.source, experiment, &stop)
                             : derive::remote_handlers(hosted->run_symbolically(experiment), experiment.explore.values);
-  const StopRelay relay(stop);
-  VerifyOptions options{.specs = command.own<VerifyCommand>().specs, .threads = command.threads, .stop = relay.token()};
+  const experiment::StopRelay relay(stop);
+  VerifyOptions options{
+      .specs = command.own<verbs::VerifyCommand>().specs, .threads = command.threads, .stop = relay.token()};
   if (!command.engine.empty()) options.engine = command.engine;
   options.timeout_seconds = command.timeout_seconds > 0 ? command.timeout_seconds : kSecondsForPart;
   if (command.timeout_seconds > 0) options.end = deadline_after(command.timeout_seconds);
@@ -64,19 +65,20 @@ VerbOutcome verify_handlers(const VerbCall& call) {
   verb.quiet = true;
   verb.stop = &stop;
 
-  HandlerProof proof = prove_handlers(*handlers, experiment, options, verb);
+  verbs::HandlerProof proof = verbs::prove_handlers(*handlers, experiment, options, verb);
   VerbResult& result = proof.result;
   result.verb = command.verb;
   result.file = command.source.string();
   result.seed = verb.seed;
   for (PropertyVerdict& verdict : result.verdicts)
-    for (const KeptTrace& kept : result.traces)
+    for (const experiment::KeptTrace& kept : result.traces)
       if (kept.trace.violation == verdict.property) verdict.evidence = (command.out / kept.name).string();
   if (proof.derivation) {
     world::Scope scope = hosted == nullptr ? scope_of_compiled_handlers(experiment) : world::Scope();
     scope.limit("time_bounds", !experiment.attack.bounds.empty(), "not the bounds on time that /attack sets");
-    add_scope(scope, result);
-    if (experiment.network.fifo) add_ignored_setting("/network/fifo had no effect: a proof covers any order", result);
+    experiment::add_scope(scope, result);
+    if (experiment.network.fifo)
+      experiment::add_ignored_setting("/network/fifo had no effect: a proof covers any order", result);
     const std::string stem = "verify-" + experiment.protocol;
     result.files.push_back({stem + ".ta", proof.derivation->text});
     result.details["command"] = command.line;
@@ -85,4 +87,4 @@ VerbOutcome verify_handlers(const VerbCall& call) {
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

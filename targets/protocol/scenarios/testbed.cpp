@@ -25,8 +25,8 @@ namespace parley {
 namespace {
 
 // Engines find a protocol by its name, which two types in one test program may share.
-void make_current(const cli::ProtocolModule& protocol) {
-  if (cli::loaded_module(protocol.table->facts.name).table != protocol.table) cli::register_module(protocol);
+void make_current(const modules::ProtocolModule& protocol) {
+  if (modules::loaded_module(protocol.table->facts.name).table != protocol.table) verbs::register_module(protocol);
 }
 
 constexpr const char* kLacksChecks =
@@ -37,10 +37,10 @@ const std::atomic<bool> kNever{false};  // nothing stops a check
 
 // A call of the API as the command that it stands for.
 struct TestbedCall {
-  cli::Command command;
+  Command command;
   bool has_experiment;
 
-  TestbedCall(const char* verb, const cli::ProtocolModule& protocol, const std::string& given,
+  TestbedCall(const char* verb, const modules::ProtocolModule& protocol, const std::string& given,
               const std::vector<std::string>& settings)
       : has_experiment(!given.empty()) {
     make_current(protocol);
@@ -55,7 +55,7 @@ struct TestbedCall {
     command.settings.push_back("protocol=" + std::string(protocol.table->facts.name));
   }
 
-  std::vector<cli::SweepPoint> points() const { return cli::read_instances(command); }
+  std::vector<SweepPoint> points() const { return verbs::read_instances(command); }
 
   // Without --source, which only the user knows.
   std::string line() const {
@@ -63,38 +63,39 @@ struct TestbedCall {
                                    command.experiment ? "FILE" : command.files.front().string()};
     for (const std::string& setting : command.settings) words.insert(words.end(), {"--set", setting});
     if (command.effort) words.push_back(fmt::format("--effort={}", *command.effort));
-    if (command.own<cli::ExploreCommand>().max_states)
-      words.push_back(fmt::format("--max-states={}", *command.own<cli::ExploreCommand>().max_states));
-    if (command.own<cli::TestCommand>().strict) words.emplace_back("--strict");
-    return cli::shell_line(words);
+    if (command.own<verbs::ExploreCommand>().max_states)
+      words.push_back(fmt::format("--max-states={}", *command.own<verbs::ExploreCommand>().max_states));
+    if (command.own<verbs::TestCommand>().strict) words.emplace_back("--strict");
+    return cluster::shell_line(words);
   }
 
-  cli::VerbResult run() const {
-    cli::Listener silent;
-    return cli::open_protocol(command).run(silent, kNever).result;
+  VerbResult run() const {
+    verbs::Listener silent;
+    return targets::open_protocol(command).run(silent, kNever).result;
   }
 };
 
-CheckResult as_check(const TestbedCall& call, cli::VerbResult found, bool is_checked) {
-  cli::Command command = call.command;
+CheckResult as_check(const TestbedCall& call, VerbResult found, bool is_checked) {
+  Command command = call.command;
   command.line = call.line();
-  cli::settle_result(command, found);
+  verbs::settle_result(command, found);
   world::Scope build;
   build.limit("unchecked", !is_checked, kLacksChecks);
-  cli::add_scope(build, found);
+  experiment::add_scope(build, found);
   CheckResult result;
-  result.status = cli::exit_status(found);
-  result.strength = cli::strength_of(found).value_or(Strength::kSampled);
-  const auto kept = std::ranges::find(found.traces, true, &cli::KeptTrace::counterexample);
+  result.status = experiment::exit_status(found);
+  result.strength = experiment::strength_of(found).value_or(Strength::kSampled);
+  const auto kept = std::ranges::find(found.traces, true, &experiment::KeptTrace::counterexample);
   if (kept != found.traces.end()) {
     result.property = kept->trace.violation;
-    for (const std::string& line : cli::explanation_lines(explain::explain_trace(kept->trace, result.property), ""))
+    for (const std::string& line : explain::explanation_lines(explain::explain_trace(kept->trace, result.property), ""))
       result.report += line + '\n';
-    const auto file = std::ranges::find(found.files, cli::scenario_name(kept->name), &cli::KeptFile::name);
+    const auto file = std::ranges::find(found.files, verbs::scenario_name(kept->name), &experiment::KeptFile::name);
     if (file != found.files.end()) result.scenario = file->text;
   }
   found.metrics.clear();
-  result.report += cli::own_lines(found) + cli::to_lines(found) + cli::frame_text(cli::frame_of(cli::to_json(found)));
+  result.report += explain::own_lines(found) + experiment::to_lines(found) +
+                   explain::frame_text(explain::frame_of(experiment::to_json(found)));
   if (!result.scenario.empty()) result.report += '\n' + result.scenario;
   return result;
 }
@@ -108,13 +109,13 @@ CheckResult test_on(TestbedCall call, scenario::Scenario parsed, bool is_checked
   if (call.has_experiment && !parsed.has(scenario::Action::kExperiment) &&
       std::ranges::none_of(parsed.steps, is_protocol))
     base = call.points().front().experiment.document;
-  const cli::LoadedScenario loaded = cli::load_scenario(std::move(parsed), std::move(base), call.command.settings);
-  cli::refuse_missing_links(cli::find_protocol(loaded.experiment), loaded.experiment);
-  cli::VerbOptions options = cli::verb_options(call.command, {}, kNever);
+  const verbs::LoadedScenario loaded = verbs::load_scenario(std::move(parsed), std::move(base), call.command.settings);
+  verbs::refuse_missing_links(verbs::find_protocol(loaded.experiment), loaded.experiment);
+  VerbOptions options = verbs::verb_options(call.command, {}, kNever);
   options.effort.reset();
-  cli::VerbResult result = cli::test_scenario(loaded, options, call.command.own<cli::TestCommand>().strict);
+  VerbResult result = verbs::test_scenario(loaded, options, call.command.own<verbs::TestCommand>().strict);
   // This build may be unable to see the failure that the scenario was kept for.
-  if (cli::PropertyVerdict& one = result.verdicts.front();
+  if (PropertyVerdict& one = result.verdicts.front();
       !is_checked && one.verdict == Verdict::kHolds &&
       std::ranges::count(loaded.scenario.steps, kHandlersReturn.name, &scenario::Step::text) > 0)
     one = {one.property, Verdict::kUnknown, one.seconds, kLacksChecks};
@@ -134,10 +135,10 @@ std::ostream& operator<<(std::ostream& out, const CheckResult& result) {
   return out << result.report;
 }
 
-Testbed::Testbed(const cli::ProtocolModule& protocol, std::string experiment, bool is_checked)
+Testbed::Testbed(const modules::ProtocolModule& protocol, std::string experiment, bool is_checked)
     : protocol_(protocol), experiment_(std::move(experiment)), is_checked_(is_checked) {
-  cli::lend_system_to(protocol_.table->facts.name);
-  cli::register_module(protocol_);
+  modules::lend_system_to(protocol_.table->facts.name);
+  verbs::register_module(protocol_);
 }
 
 Testbed Testbed::with(const std::string& path, const std::string& value) const {
@@ -154,14 +155,14 @@ CheckResult Testbed::attack(double effort) const {
 
 CheckResult Testbed::explore(std::uint64_t max_states) const {
   TestbedCall call("explore", protocol_, experiment_, settings_);
-  call.command.own<cli::ExploreCommand>().max_states = max_states;
+  call.command.own<verbs::ExploreCommand>().max_states = max_states;
   return as_check(call, call.run(), is_checked_);
 }
 
 CheckResult Testbed::test(const std::string& path) const {
   CheckResult all;
-  for (const std::filesystem::path& file : cli::scenario_files({path})) {
-    CheckResult one = test_on({"test", protocol_, experiment_, settings_}, cli::read_scenario(file), is_checked_);
+  for (const std::filesystem::path& file : verbs::scenario_files({path})) {
+    CheckResult one = test_on({"test", protocol_, experiment_, settings_}, verbs::read_scenario(file), is_checked_);
     if (!one) return one;
     all.status = std::max(all.status, one.status);
     all.report += one.report;
@@ -171,7 +172,7 @@ CheckResult Testbed::test(const std::string& path) const {
 
 CheckResult Testbed::play(const std::string& scenario) const {
   TestbedCall call("test", protocol_, experiment_, settings_);
-  call.command.own<cli::TestCommand>().strict = true;
+  call.command.own<verbs::TestCommand>().strict = true;
   return test_on(call, scenario::parse_scenario(scenario, "the scenario"), is_checked_);
 }
 

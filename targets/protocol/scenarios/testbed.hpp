@@ -59,7 +59,7 @@ class Testbed {
  public:
   // `experiment` is a file or a JSON object, which may leave out "protocol". It may be empty for scenarios.
   // `is_checked` says whether the handlers were compiled with bounds checks and with assert.
-  Testbed(const cli::ProtocolModule& protocol, std::string experiment, bool is_checked = false);
+  Testbed(const modules::ProtocolModule& protocol, std::string experiment, bool is_checked = false);
 
   // A copy with one value changed, as by --set PATH=VALUE.
   [[nodiscard]] Testbed with(const std::string& path, const std::string& value) const;
@@ -82,7 +82,7 @@ class Testbed {
   [[nodiscard]] CheckResult play(const std::string& scenario) const;
 
  private:
-  cli::ProtocolModule protocol_;
+  modules::ProtocolModule protocol_;
   std::string experiment_;
   std::vector<std::string> settings_;
   bool is_checked_;
@@ -91,9 +91,9 @@ class Testbed {
 template <Process P>
 Testbed testbed(std::string experiment = "") {
 #if defined(PARLEY_CHECKS_ITERATORS) && defined(_GLIBCXX_ASSERTIONS) && !defined(NDEBUG)
-  return {cli::describe_module<P>("user"), std::move(experiment), true};
+  return {modules::describe_module<P>("user"), std::move(experiment), true};
 #else
-  return {cli::describe_module<P>("user"), std::move(experiment), false};
+  return {modules::describe_module<P>("user"), std::move(experiment), false};
 #endif
 }
 

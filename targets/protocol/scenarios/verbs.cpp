@@ -14,7 +14,7 @@
 #include "verbs/test/scenario_scope.hpp"
 #include "verbs/test/test_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 void add_test(const VerbResult& one, VerbResult& all) {
@@ -32,77 +32,77 @@ void add_test(const VerbResult& one, VerbResult& all) {
 VerbOutcome test_scenarios(const VerbCall& call, const AttachNodes& attach, const ExplainNodes& explain_nodes) {
   const auto& [command, stop, listener] = call;
   guard_memory_of_steps(call);
-  std::vector<LoadedScenario> scenarios;
-  for (const std::filesystem::path& file : scenario_files(command.files)) {
+  std::vector<verbs::LoadedScenario> scenarios;
+  for (const std::filesystem::path& file : verbs::scenario_files(command.files)) {
     const Experiment& experiment =
-        scenarios.emplace_back(load_scenario(read_scenario(file), {}, command.settings)).experiment;
-    refuse_missing_links(find_protocol(experiment), experiment);
+        scenarios.emplace_back(verbs::load_scenario(verbs::read_scenario(file), {}, command.settings)).experiment;
+    verbs::refuse_missing_links(verbs::find_protocol(experiment), experiment);
   }
-  VerbResult all = empty_result(command);
+  VerbResult all = verbs::empty_result(command);
   ExplainedTraces explained;
   std::set<std::string> names;
   std::vector<world::Scope> scopes;
-  for (const LoadedScenario& loaded : scenarios) {
-    VerbOptions options = verb_options(command, loaded.experiment, stop);
+  for (const verbs::LoadedScenario& loaded : scenarios) {
+    VerbOptions options = verbs::verb_options(command, loaded.experiment, stop);
     options.seed = all.seed;
     options.effort = command.effort;
-    VerbResult one = test_scenario(loaded, options, command.own<TestCommand>().strict,
-                                   attach ? attach(loaded.experiment, options) : nullptr);
+    VerbResult one = verbs::test_scenario(loaded, options, command.own<verbs::TestCommand>().strict,
+                                          attach ? attach(loaded.experiment, options) : nullptr);
     if (explain_nodes) explain_nodes(one);
     std::string name = "test-" + loaded.experiment.file.stem().string();
     while (!names.insert(name).second) name += fmt::format("-{}", scopes.size() + 1);
-    rename_finding(name, one);
+    verbs::rename_finding(name, one);
     if (!one.traces.empty()) one.verdicts.front().evidence = (command.out / one.traces.front().name).string();
     std::ranges::move(explain_counterexamples(command, one), std::back_inserter(explained));
     add_test(one, all);
-    scopes.push_back(scope_of(one));
+    scopes.push_back(experiment::scope_of(one));
   }
-  add_scope(joint_scenario_scope(scopes), all);
+  experiment::add_scope(verbs::joint_scenario_scope(scopes), all);
   return {.result = std::move(all), .explained = std::move(explained)};
 }
 
 VerbResult play_scenario(const Command& command, const std::atomic<bool>& stop) {
-  const LoadedScenario loaded = load_scenario(read_scenario(command.files.front()), {}, command.settings);
-  VerbOptions options = verb_options(command, loaded.experiment, stop);
+  const verbs::LoadedScenario loaded =
+      verbs::load_scenario(verbs::read_scenario(command.files.front()), {}, command.settings);
+  VerbOptions options = verbs::verb_options(command, loaded.experiment, stop);
   options.effort.reset();
-  VerbResult result = test_scenario(loaded, options);
-  if (result.traces.empty()) result.traces.push_back(trace_of_scenario(loaded, options));
+  VerbResult result = verbs::test_scenario(loaded, options);
+  if (result.traces.empty()) result.traces.push_back(verbs::trace_of_scenario(loaded, options));
   return result;
 }
 
 VerbOutcome attack_from_scenario(const VerbCall& call, const AttachNodes& attach) {
   const Command& command = call.command;
-  const AttackCommand& asked = command.own<AttackCommand>();
-  const LoadedScenario loaded = on_all_ranks([&] {
+  const verbs::AttackCommand& asked = command.own<verbs::AttackCommand>();
+  const verbs::LoadedScenario loaded = experiment::on_all_ranks([&] {
     nlohmann::json base;
-    if (!command.files.empty()) base = read_experiment(command.files.front()).document;
-    return load_scenario(read_scenario(asked.from), std::move(base), command.settings);
+    if (!command.files.empty()) base = experiment::read_experiment(command.files.front()).document;
+    return verbs::load_scenario(verbs::read_scenario(asked.from), std::move(base), command.settings);
   });
-  refuse_missing_links(find_protocol(loaded.experiment), loaded.experiment);
-  require_same_file("the scenario", asked.from);
-  require_same_job(loaded.experiment, true);
-  const VerbOptions options = verb_options(command, loaded.experiment, call.stop);
-  const AdaptCampaign adapt = attach ? attach(loaded.experiment, options) : nullptr;
+  verbs::refuse_missing_links(verbs::find_protocol(loaded.experiment), loaded.experiment);
+  verbs::require_same_file("the scenario", asked.from);
+  verbs::require_same_job(loaded.experiment, true);
+  const VerbOptions options = verbs::verb_options(command, loaded.experiment, call.stop);
+  const verbs::AdaptCampaign adapt = attach ? attach(loaded.experiment, options) : nullptr;
   const auto attack = [&](const Experiment& experiment, const VerbOptions& verb) {
-    return attack_from({loaded.scenario, experiment}, verb, adapt);
+    return verbs::attack_from({loaded.scenario, experiment}, verb, adapt);
   };
-  Campaigns& campaigns = call.listener.open_campaigns(command, call.stop);
-  driver::Route route = driver::search_route(loaded.experiment, options, attack);
+  verbs::Campaigns& campaigns = call.listener.open_campaigns(command, call.stop);
+  driver::Route route = search_route(loaded.experiment, options, attack);
   // The scenario that the user gave stays in its place.
   const std::string given = asked.from.filename();
   std::error_code error;
   if (equivalent(command.out / given, asked.from, error) && given.starts_with("attack-") &&
       !given.starts_with("attack-onward-"))
     route.prefix += "-onward";
-  Campaigns::Subject subject{given, digests_of_job(loaded.experiment)};
+  verbs::Campaigns::Subject subject{given, verbs::digests_of_job(loaded.experiment)};
   subject.digests["the choice of --conform or --from"] =
-      is_regular_file(asked.from) ? digest_of_file(asked.from) : given;
-  subject.surroundings[kLibrariesDigest] = libraries_of_protocol(loaded.experiment.protocol);
-  VerbResult result =
-      campaigns.run(route, driver::search_budget(loaded.experiment, options, asked.time_limit), subject);
+      is_regular_file(asked.from) ? modules::digest_of_file(asked.from) : given;
+  subject.surroundings[modules::kLibrariesDigest] = modules::libraries_of_protocol(loaded.experiment.protocol);
+  VerbResult result = campaigns.run(route, search_budget(loaded.experiment, options, asked.time_limit), subject);
   result.file = loaded.experiment.file.string();
   result.seed = options.seed;
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -7,7 +7,7 @@ namespace parley::faults {
 struct CampaignOptions;
 }
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Provides the nodes of an experiment, if they are other programs, until it is called again. Returns what changes in
 // their campaigns.
@@ -22,4 +22,4 @@ VerbOutcome attack_from_scenario(const VerbCall& call, const AttachNodes& attach
 // The command's one scenario as a test. The result always has a trace: the finding, or else the run that was played.
 VerbResult play_scenario(const Command& command, const std::atomic<bool>& stop);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -12,7 +12,7 @@
 #include "support/error.hpp"
 #include "targets/protocol/verbs.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 std::string at_port(tcp::Address address, std::uint16_t port) {
@@ -20,7 +20,7 @@ std::string at_port(tcp::Address address, std::uint16_t port) {
   return tcp::to_text(address);
 }
 
-store::GatewayOptions read_access(const StoreCommand& command) {
+store::GatewayOptions read_access(const deploy::StoreCommand& command) {
   store::GatewayOptions options{.hosts = {.check_host = true}};
   for (const std::string& host : command.allowed_hosts) {
     const std::optional<std::string> name = http::host_name(host);
@@ -43,15 +43,15 @@ void require_token_beyond_loopback(const std::string& option, const std::string&
 
 VerbOutcome serve_store(const VerbCall& call) {
   const Command& command = call.command;
-  const GatewayCommand& given = command.own<GatewayCommand>();
+  const deploy::GatewayCommand& given = command.own<deploy::GatewayCommand>();
   if (given.http.empty() && given.lines.empty())
     throw InputError("command line", "gateway", "expected --http HOST:PORT, --lines HOST:PORT or both");
-  store::GatewayOptions options = read_access(command.own<StoreCommand>());
+  store::GatewayOptions options = read_access(command.own<deploy::StoreCommand>());
   if (options.token.empty()) {
     require_token_beyond_loopback("--http", given.http);
     require_token_beyond_loopback("--lines", given.lines);
   }
-  StoreCluster cluster(command, call.stop);
+  deploy::StoreCluster cluster(command, call.stop);
   options.quorum = tcp::quorum_of(cluster.cluster());
   options.stake = tcp::stake_quorum_of(cluster.cluster());
   const store::ServerLimits limits{.text_bytes = cluster.text_bytes()};
@@ -68,12 +68,12 @@ VerbOutcome serve_store(const VerbCall& call) {
     call.listener.answer(fmt::format("lines {}\n", at_port(address, lines->port())));
   }
   const auto begin = std::chrono::steady_clock::now();
-  cluster.run(command.own<ClusterCommand>().seconds, [&] {
+  cluster.run(command.own<deploy::ClusterCommand>().seconds, [&] {
     if (http) http->stop();
     if (lines) lines->stop();
   });
   if (!cluster.failure().empty()) throw EnvironmentError(cluster.failure());
-  VerbResult result = command.own<StoreCommand>().traces ? cluster.judge() : VerbResult();
+  VerbResult result = command.own<deploy::StoreCommand>().traces ? cluster.judge() : VerbResult();
   result.verb = command.verb;
   result.file = cluster.experiment().file.string();
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
@@ -83,4 +83,4 @@ VerbOutcome serve_store(const VerbCall& call) {
   return {std::move(result)};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

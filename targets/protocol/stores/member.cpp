@@ -16,7 +16,7 @@
 #include "support/error.hpp"
 #include "targets/protocol/verbs.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace {
 
 using raft::MemberRole;
@@ -43,7 +43,7 @@ class SessionFolder {
 void require_membership(const Command& command, const tcp::Cluster& cluster) {
   if (cluster.protocol != "raft")
     throw InputError(cluster.file, "/protocol", "expected raft; other protocols have fixed members, see replace-key");
-  if (!command.own<StoreCommand>().first)
+  if (!command.own<deploy::StoreCommand>().first)
     throw InputError("command line", "--id", "expected the client process to act as; no gateway may be using it");
 }
 
@@ -54,12 +54,12 @@ VerbResult change_members(const VerbCall& call, const tcp::Cluster& cluster, std
   const SessionFolder folder;
   command.files.clear();
   command.out = folder.path();
-  command.own<StoreCommand>().sessions = 1;
-  StoreCluster store(command, call.stop);
+  command.own<deploy::StoreCommand>().sessions = 1;
+  deploy::StoreCluster store(command, call.stop);
   const std::size_t longest = raft::member_register({static_cast<std::uint32_t>(cluster.node_count - 1)}).size();
   if (store.text_bytes() < longest)
     throw InputError(cluster.file, "/parameters/text_bytes", fmt::format("expected at least {}", longest));
-  MemberRequests requests(store, change);
+  deploy::MemberRequests requests(store, change);
   store.run(command.timeout_seconds > 0 ? 0 : kDefaultSeconds);
   if (!store.failure().empty()) throw EnvironmentError(store.failure());
   if (!requests.refusal().empty()) throw InputError("command line", "member", requests.refusal());
@@ -96,9 +96,9 @@ std::uint32_t read_process(const std::string& word, std::size_t count, const std
 }
 
 VerbResult confirm_founder(const VerbCall& call, const tcp::Cluster& cluster, std::uint32_t server) {
-  if (!guarded_experiment_of(cluster).parameters().has("guard_folders"))
+  if (!deploy::guarded_experiment_of(cluster).parameters().has("guard_folders"))
     throw InputError(cluster.file, "/protocol", "expected raft; other protocols need no founding");
-  confirm_first_start(call.command.out, server);
+  deploy::confirm_first_start(call.command.out, server);
   call.tell("server {} counts as new, unless it has heard of a cluster; a majority of new voters founds one\n", server);
   return {};
 }
@@ -109,7 +109,7 @@ VerbResult run_action(const VerbCall& call) {
   const auto is = [&](std::string_view action, std::size_t arguments) {
     return words.size() == arguments + 1 && words.front() == action;
   };
-  const ClusterCommand& given = command.own<ClusterCommand>();
+  const deploy::ClusterCommand& given = command.own<deploy::ClusterCommand>();
   const tcp::Cluster cluster = tcp::read_cluster(given.cluster.string());
   if (is("list", 0)) return change_members(call, cluster, std::nullopt);
   for (const auto& [action, role] : std::map<std::string, MemberRole>{
@@ -120,15 +120,15 @@ VerbResult run_action(const VerbCall& call) {
   }
   if (is("found", 1)) return confirm_founder(call, cluster, read_process(words[1], cluster.node_count, words[0]));
   if (is("deal-coin", 0)) {
-    const std::uint32_t threshold = deal_coin(given.cluster);
+    const std::uint32_t threshold = deploy::deal_coin(given.cluster);
     call.tell("a coin needs {} of {} shares; copy {} to every host before any process starts\n", threshold,
               tcp::read_cluster(cluster.file).coin.size(), cluster.file);
     return {};
   }
   if (is("replace-key", 2)) {
-    replace_key(given.cluster, read_process(words[1], cluster.size(), words[0]), words[2]);
+    deploy::replace_key(given.cluster, read_process(words[1], cluster.size(), words[0]), words[2]);
   } else if (is("revoke-keys", 1)) {
-    revoke_keys(given.cluster, read_process(words[1], cluster.size(), words[0]));
+    deploy::revoke_keys(given.cluster, read_process(words[1], cluster.size(), words[0]));
     call.tell(
         "first check that every replica has passed a checkpoint since the key was replaced; otherwise the store "
         "stops until the earlier file is restored\n");
@@ -146,8 +146,8 @@ VerbResult run_action(const VerbCall& call) {
 VerbOutcome manage_members(const VerbCall& call) {
   VerbResult result = run_action(call);
   result.verb = call.command.verb;
-  result.file = call.command.own<ClusterCommand>().cluster.string();
+  result.file = call.command.own<deploy::ClusterCommand>().cluster.string();
   return result.verdicts.empty() ? told(result) : VerbOutcome{result};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -9,7 +9,7 @@
 #include "support/resources.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 namespace {
 
 // These tune TLC's own storage and debugging, or turn off what Parley never does.
@@ -97,9 +97,9 @@ class ArgumentReader {
     for (char& letter : name) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
     for (const auto& [refused, advice] : kRefusedOptions)
       if (name == refused) refuse(fmt::format("Parley cannot honour this option; {}", advice));
-    if (lists_word(kIdleOptions, name))
+    if (experiment::lists_word(kIdleOptions, name))
       value();
-    else if (!lists_word(kIdleFlags, name) && !read_flag(name) && !read_search(name) && !read_output(name))
+    else if (!experiment::lists_word(kIdleFlags, name) && !read_flag(name) && !read_search(name) && !read_output(name))
       refuse("expected an option of TLC; see parley tlc -help");
   }
 
@@ -115,8 +115,8 @@ class ArgumentReader {
         {"-difftrace", &made_.shows_only_changes},
         {"--stored-translation", &made_.command.own<FiniteCommand>().uses_stored_translation}};
     for (const auto& [names, flag] : flags)
-      if (lists_word(names, name)) return *flag = true;
-    return lists_word("-deadlock -nowarning", name);
+      if (experiment::lists_word(names, name)) return *flag = true;
+    return experiment::lists_word("-deadlock -nowarning", name);
   }
 
   bool read_search(std::string_view name) {
@@ -145,7 +145,8 @@ class ArgumentReader {
 
   void read_simulation() {
     made_.simulates = true;
-    if (rest_.empty() || (rest_[0].find('=') == std::string::npos && !lists_word("stats sched", rest_[0]))) return;
+    if (rest_.empty() || (rest_[0].find('=') == std::string::npos && !experiment::lists_word("stats sched", rest_[0])))
+      return;
     for (const std::string& part : comma_separated(value())) {
       if (!part.starts_with("num=")) refuse("Parley cannot honour " + part + "; it takes num=N");
       made_.command.runs = static_cast<std::uint64_t>(number(part.substr(4), 1, INT64_MAX >> 10));
@@ -160,7 +161,8 @@ class ArgumentReader {
       read_dump();
     } else if (name == "-dumptrace") {
       const std::string format = value();
-      if (!lists_word("json tla tlc", format)) refuse("Parley cannot honour " + format + "; it writes json and tla");
+      if (!experiment::lists_word("json tla tlc", format))
+        refuse("Parley cannot honour " + format + "; it writes json and tla");
       made_.trace_files.emplace_back(format, value());
     } else if (name == "-suppressmessages") {
       value();
@@ -181,7 +183,7 @@ class ArgumentReader {
     Dump& dump = made_.dump = {with_ending(first, ".dump"), first == "dot" || first.starts_with("dot,")};
     if (!dump.is_graph) return;
     for (const std::string& part : comma_separated(first)) {
-      if (!lists_word("dot colorize actionlabels", part))
+      if (!experiment::lists_word("dot colorize actionlabels", part))
         refuse("Parley cannot honour " + part + "; it takes dot, colorize and actionlabels");
       dump.has_colors |= part == "colorize";
       dump.has_labels |= part == "actionlabels";
@@ -197,7 +199,7 @@ class ArgumentReader {
   void settle_mode() {
     Command& command = made_.command;
     if (!made_.simulates) return;
-    command.own<VerifyCommand>().depth = length_;
+    command.own<verbs::VerifyCommand>().depth = length_;
     if (command.runs) *command.runs *= command.threads;
     option_ = made_.continues ? "-continue" : "-dump";
     if (made_.continues || !made_.dump.file.empty()) refuse("Parley cannot honour this option with -simulate");
@@ -244,4 +246,4 @@ Example: parley tlc -workers auto examples/tla/Echo.tla
 )";
 }
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -5,7 +5,7 @@
 
 #include "targets/specs/options.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 
 struct Dump {
   std::filesystem::path file;  // empty: none
@@ -33,4 +33,4 @@ Arguments read_arguments(std::span<const std::string> words);
 
 std::string_view usage();
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -7,7 +7,7 @@
 #include "targets/specs/front_ends.hpp"
 #include "targets/specs/loading.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 namespace {
 
 bool is_refused(FunctionRef<void()> stage) try {
@@ -81,4 +81,4 @@ Status tell_loading_error(const InputError& error, const Command& command, const
   return is_unreadable || !error.expectation().starts_with("expected") ? Status::kOther : Status::kBadConfiguration;
 }
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -6,7 +6,7 @@
 #include "targets/specs/options.hpp"
 #include "targets/specs/tlc/messages.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 
 // Editors learn from it where the modules are.
 void tell_modules(const finite::Spec& spec, const Messages& messages);
@@ -15,4 +15,4 @@ void tell_modules(const finite::Spec& spec, const Messages& messages);
 Status tell_loading_error(const InputError& error, const Command& command, const Messages& messages,
                           const std::atomic<bool>& stop);
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -3,7 +3,7 @@
 #include <array>
 #include <ctime>
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 
 void Messages::print(Message code, int severity, std::string_view prefix, std::string_view text) const {
   if (is_tool)
@@ -42,4 +42,4 @@ std::string time_stamp() {
   return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", &local)};
 }
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -7,7 +7,7 @@
 
 #include "verbs/command/listener.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 
 enum class Status : std::uint8_t {
   kSuccess = 0,
@@ -72,9 +72,9 @@ enum class Message : std::uint16_t {
 // All go to Listener::answer(), since TLC also has its errors on standard output.
 class Messages {
  public:
-  explicit Messages(Listener& given) : listener(given) {}
+  explicit Messages(verbs::Listener& given) : listener(given) {}
 
-  Listener& listener;
+  verbs::Listener& listener;
   bool is_tool = false;
   bool shows_warnings = true;
 
@@ -96,4 +96,4 @@ class Messages {
 // The local time, such as 2027-01-04 09:46:25.
 std::string time_stamp();
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -6,7 +6,7 @@
 #include "models/finite/notation.hpp"
 #include "support/json_text.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 namespace {
 
 // As TLC's module Json has it: sets and sequences are arrays, and other functions are objects.
@@ -142,7 +142,7 @@ std::string Notation::as_json(const Trace& trace) const {
     for (const auto& [name, value] : step.picks) action["context"][name] = value_json(spec_, value);
     actions.push_back(json::array({states[at - 1], action, states[target_of_step(trace, at)]}));
   }
-  return faults::write_json({{"counterexample", {{"action", actions}, {"state", states}}}, {"vars", names}}) + "\n";
+  return support::write_json({{"counterexample", {{"action", actions}, {"state", states}}}, {"vars", names}}) + "\n";
 }
 
 std::string Notation::as_module(const Trace& trace, const std::string& name) const {
@@ -168,4 +168,4 @@ std::string Notation::as_module(const Trace& trace, const std::string& name) con
       name, fmt::join(states, ",\n    "), fmt::join(actions, ",\n    "));
 }
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

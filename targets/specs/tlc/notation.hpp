@@ -4,7 +4,7 @@
 #include "checker/finite/explicit/census.hpp"
 #include "targets/specs/tlc/messages.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 
 // A run, of which the last state equals the one at `loop`, if that is given.
 struct Trace {
@@ -43,4 +43,4 @@ class Notation {
   mutable std::map<std::string_view, std::vector<std::size_t>> widths_;  // of the lines of each file
 };
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

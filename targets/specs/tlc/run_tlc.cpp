@@ -9,7 +9,7 @@
 #include "targets/specs/tlc/state_dump.hpp"
 #include "verbs/verify/verify_command.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 namespace tlc {
 namespace {
 
@@ -117,7 +117,7 @@ class Check final : finite::CensusObserver {
   }
 
   void simulate() {
-    const finite::Sampling wanted{job_.command.seed.value_or(1), job_.command.own<VerifyCommand>().depth,
+    const finite::Sampling wanted{job_.command.seed.value_or(1), job_.command.own<verbs::VerifyCommand>().depth,
                                   job_.command.runs};
     sample_runs(workshop_, wanted, [this](const finite::RandomRuns& so_far) {
       if (is_time_to_report()) tell_sampled(so_far.runs, so_far.states);
@@ -145,7 +145,7 @@ class Check final : finite::CensusObserver {
         continue;
       }
       const std::string text = format == "json" ? notation_.as_json(trace) : notation_.as_module(trace, file.stem());
-      write_atomically(absolute(file), text, false);
+      experiment::write_atomically(absolute(file), text, false);
       messages_.listener.answer(fmt::format("\"CounterExample written: {}\"\n", file.string()));
     }
   }
@@ -391,4 +391,4 @@ VerbOutcome run_tlc(const VerbCall& call) {
   return only_status(static_cast<int>(status));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::targets

@@ -3,9 +3,9 @@
 
 #include "targets/core/target.hpp"
 
-namespace parley::cli {
+namespace parley::targets {
 
 // Reads the command's own words. All output goes to the listener, and the outcome has only the exit status.
 VerbOutcome run_tlc(const VerbCall& call);
 
-}  // namespace parley::cli
+}  // namespace parley::targets

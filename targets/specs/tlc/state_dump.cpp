@@ -5,7 +5,7 @@
 #include "support/error.hpp"
 #include "support/replace.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 namespace {
 
 std::string dot_string(std::string text) {
@@ -23,7 +23,7 @@ std::size_t color_of_action(std::size_t action) {
 
 }  // namespace
 
-StateDump::StateDump(Dump dump, const Notation& notation, std::vector<finite::ActionCount> actions)
+tlc::StateDump(Dump dump, const Notation& notation, std::vector<finite::ActionCount> actions)
     : dump_(std::move(dump)), notation_(notation), actions_(std::move(actions)) {
   if (dump_.file.empty()) return;
   std::error_code shown_below;
@@ -68,4 +68,4 @@ void StateDump::close() {
   require_written();
 }
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -6,7 +6,7 @@
 #include "targets/specs/tlc/arguments.hpp"
 #include "targets/specs/tlc/notation.hpp"
 
-namespace parley::cli::tlc {
+namespace parley::targets::tlc {
 
 // All throw EnvironmentError. Without a file, they do nothing.
 class StateDump {
@@ -26,4 +26,4 @@ class StateDump {
   std::ofstream file_;
 };
 
-}  // namespace parley::cli::tlc
+}  // namespace parley::targets::tlc

@@ -123,7 +123,7 @@ sim::RunResult simulate(Defect defect) {
   options.correct = ProcessSet::first(3);
   options.inspections = ~std::uint64_t{0};
   options.contains_failures = options.record_trace = true;
-  return cli::simulator_of<Erased>(erase_config<Greeter>({.defect = defect}), {})(options);
+  return modules::simulator_of<Erased>(erase_config<Greeter>({.defect = defect}), {})(options);
 }
 
 TEST(Findings, ACorrectProtocolHasNone) {
@@ -150,8 +150,8 @@ TEST(Findings, AFailingHandlerLeavesAShrunkTraceThatFailsAgain) {
 TEST(Findings, AnImpossibleAllocationIsTheHandlersFailure) {
   if (kIsSanitized) GTEST_SKIP() << "a sanitizer ends the program at such a request";
   const auto run = [] {
-    cli::end_when_memory_is_full();
-    cli::fail_steps_that_overallocate();
+    experiment::end_when_memory_is_full();
+    experiment::fail_steps_that_overallocate();
     const CampaignResult result = attack(Defect::kOverallocates);
     const bool is_found = result.finding && replay(*result.finding, Defect::kOverallocates).failure;
     _exit(is_found ? 0 : 1);

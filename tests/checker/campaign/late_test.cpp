@@ -88,7 +88,7 @@ TEST(LateLie, InTheHealthyPhaseIsShrunkLikeAnyOther) {
 TEST(LateViolation, IsSimulatedThoughNothingElseIsAwaited) {
   sim::Options options;
   options.correct = ProcessSet::first(3);
-  const sim::RunResult result = cli::simulator_of<Erased>(erase_config<Counter<Silence>>({}), {})(options);
+  const sim::RunResult result = modules::simulator_of<Erased>(erase_config<Counter<Silence>>({}), {})(options);
   EXPECT_TRUE(result.broken.contains(0));
 }
 

@@ -55,7 +55,7 @@ Found find(const Claim& claim, std::uint64_t seed = 1) {
       found.automaton.specifications[*find_specification(found.automaton, claim.specification)];
   concretize::Limits limits;
   limits.seed = seed;
-  found.schedule = find_schedule({found.automaton, specification, *found.result.counterexample}, limits);
+  found.schedule = verbs::find_schedule({found.automaton, specification, *found.result.counterexample}, limits);
   return found;
 }
 
@@ -77,8 +77,8 @@ TEST_P(Schedules, CarriesOutTheCounterexample) {
   EXPECT_EQ(outcome.violation, GetParam().violation);
   const world::Trace& trace = found.schedule->trace;
   EXPECT_EQ(trace.engine, "verify");
-  const Experiment experiment = parse_experiment(trace.experiment, "schedule");
-  const VerbResult replayed = find_protocol(experiment).replay(experiment, trace);
+  const Experiment experiment = experiment::parse_experiment(trace.experiment, "schedule");
+  const VerbResult replayed = verbs::find_protocol(experiment).replay(experiment, trace);
   for (const PropertyVerdict& verdict : replayed.verdicts) EXPECT_NE(verdict.property, "replay") << verdict.note;
   if (!outcome.violation.empty()) {
     EXPECT_EQ(verdict_of(replayed, outcome.violation), Verdict::kViolated);
@@ -88,7 +88,8 @@ TEST_P(Schedules, CarriesOutTheCounterexample) {
   });
   if (moves) {
     const std::atomic<bool> stop{false};
-    EXPECT_EQ(verdict_of(conform_trace(trace, "schedule", found.automaton, stop), "conformance"), Verdict::kHolds);
+    EXPECT_EQ(verdict_of(verbs::conform_trace(trace, "schedule", found.automaton, stop), "conformance"),
+              Verdict::kHolds);
   }
 }
 
@@ -156,7 +157,7 @@ TEST(Schedule, WhatTheImplementationDoesNotDoIsNotFound) {
   const SpecResult result = verify(automaton, options).front();
   ASSERT_TRUE(result.counterexample);
   const Specification& specification = automaton.specifications[*find_specification(automaton, claim.specification)];
-  const auto schedule = find_schedule({automaton, specification, *result.counterexample}, {});
+  const auto schedule = verbs::find_schedule({automaton, specification, *result.counterexample}, {});
   ASSERT_TRUE(schedule);
   EXPECT_FALSE(schedule->outcome.found);
   EXPECT_NE(schedule->outcome.reason.find("moves were reproduced"), std::string::npos) << schedule->outcome.reason;

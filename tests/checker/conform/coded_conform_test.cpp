@@ -20,7 +20,7 @@ struct Checked {
 
 template <Process P>
 Checked check_runs(const typename P::Config& config, std::uint64_t runs) {
-  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/" + std::string(P::kName) + ".ta");
+  const ThresholdAutomaton model = verbs::read_model_file(source_dir() + "/models/" + std::string(P::kName) + ".ta");
   Checked checked;
   for (std::uint64_t seed = 0; seed < runs; ++seed) {
     testing::RandomRun<P> run(config, seed, 0);

@@ -23,12 +23,12 @@
 
 namespace parley::conform {
 
-using cli::Experiment;
+using Experiment;
 using nlohmann::json;
 using MixedState = faults::Mixed<bracha::Protocol>::State;
 
 inline const ThresholdAutomaton& model() {
-  static const ThresholdAutomaton automaton = cli::read_model_file(source_dir() + "/models/bracha.ta");
+  static const ThresholdAutomaton automaton = verbs::read_model_file(source_dir() + "/models/bracha.ta");
   return automaton;
 }
 
@@ -59,28 +59,28 @@ inline json byzantine(std::uint32_t n, std::uint32_t count, const json& strategi
 }
 
 inline world::Trace simulate(const json& document, std::uint64_t seed) {
-  const Experiment experiment = cli::parse_experiment(document, "experiment.json");
-  cli::VerbOptions options;
+  const Experiment experiment = experiment::parse_experiment(document, "experiment.json");
+  VerbOptions options;
   options.seed = seed;
   options.runs = 1;
-  return cli::find_protocol(experiment).simulate(experiment, options).traces.at(0).trace;
+  return verbs::find_protocol(experiment).simulate(experiment, options).traces.at(0).trace;
 }
 
 inline std::vector<Projection> project(const world::Trace& trace) {
-  const Experiment experiment = cli::parse_experiment(trace.experiment, "trace");
-  return cli::find_protocol(experiment).project(experiment, trace, false);
+  const Experiment experiment = experiment::parse_experiment(trace.experiment, "trace");
+  return verbs::find_protocol(experiment).project(experiment, trace, false);
 }
 
 inline ConformResult conform(const world::Trace& trace) {
-  const Experiment experiment = cli::parse_experiment(trace.experiment, "trace");
-  cli::check_processes(trace, experiment, cli::find_protocol(experiment));
+  const Experiment experiment = experiment::parse_experiment(trace.experiment, "trace");
+  verbs::check_processes(trace, experiment, verbs::find_protocol(experiment));
   return check_conformance(model(), project(trace));
 }
 
 // Whether replay finds the trace to happen as recorded.
 inline bool replays(const world::Trace& trace) {
-  const Experiment experiment = cli::parse_experiment(trace.experiment, "trace");
-  for (const cli::PropertyVerdict& verdict : cli::find_protocol(experiment).replay(experiment, trace).verdicts)
+  const Experiment experiment = experiment::parse_experiment(trace.experiment, "trace");
+  for (const PropertyVerdict& verdict : verbs::find_protocol(experiment).replay(experiment, trace).verdicts)
     if (verdict.property == "replay") return false;
   return true;
 }

@@ -122,7 +122,8 @@ TEST(LocalClock, ShowsATimersDurationInCampaignsSimulationsAndReplays) {
       options.clock_drift = true;
       EXPECT_EQ(violated(options, config), asks_too_much ? "good" : "");
     }
-    EXPECT_EQ(cli::simulator_of<Erased>(erase_config<Toy>(config), {})(simulated).broken.contains(0), asks_too_much);
+    EXPECT_EQ(modules::simulator_of<Erased>(erase_config<Toy>(config), {})(simulated).broken.contains(0),
+              asks_too_much);
   }
 }
 

@@ -51,7 +51,7 @@ class ConfirmedModel : public testing::TestWithParam<const char*> {};
 
 TEST_P(ConfirmedModel, EverySpecificationThatHoldsIsConfirmedByCvc5) {
   if (!has_cvc5()) GTEST_SKIP() << "cvc5 is not installed";
-  const ThresholdAutomaton model = cli::read_model_file(kModels / GetParam());
+  const ThresholdAutomaton model = verbs::read_model_file(kModels / GetParam());
   int confirmed = 0;
   for (const SpecResult& result : verify(model, {.timeout_seconds = 30})) {
     if (result.verdict != Verdict::kHolds) continue;
@@ -66,7 +66,7 @@ INSTANTIATE_TEST_SUITE_P(Sample, ConfirmedModel, testing::Values("bracha.ta", "r
 TEST(Certificate, ATamperedQueryIsNotConfirmed) {
   if (!has_cvc5()) GTEST_SKIP() << "cvc5 is not installed";
   const std::filesystem::path file = std::filesystem::path(testing::TempDir()) / "tampered.smt2";
-  const ThresholdAutomaton model = cli::read_model_file(kModels / "bracha.ta");
+  const ThresholdAutomaton model = verbs::read_model_file(kModels / "bracha.ta");
   const auto outcome = certify(model, model.specifications.at(0), 0, {.timeout_seconds = 60});
   std::string text = std::get<Certificate>(outcome).smt2;
   const std::size_t assertion = text.find("(assert");
@@ -76,7 +76,7 @@ TEST(Certificate, ATamperedQueryIsNotConfirmed) {
 }
 
 TEST(Certificate, AViolatedSpecificationHasNone) {
-  const ThresholdAutomaton model = with_resilience(cli::read_model_file(kModels / "bracha.ta"), "n > 2 * t");
+  const ThresholdAutomaton model = with_resilience(verbs::read_model_file(kModels / "bracha.ta"), "n > 2 * t");
   const Specification& relay = model.specifications.at(find_specification(model, "relay").value());
   EXPECT_TRUE(std::holds_alternative<NoCertificate>(certify(model, relay, 0, {.timeout_seconds = 5})));
 }

@@ -45,8 +45,8 @@ TEST(OwnModels, HaveTheExpectedVerdicts) {
     options.specs = {row[1]};
     options.timeout_seconds = 30;
     if (row.size() > 3 && !row[3].empty()) options.resilience = row[3];
-    const ThresholdAutomaton model =
-        row.size() > 4 ? read_with_specification(kModels / row[0], row[1], row[4]) : cli::read_model_file(kModels / row[0]);
+    const ThresholdAutomaton model = row.size() > 4 ? read_with_specification(kModels / row[0], row[1], row[4])
+                                                    : verbs::read_model_file(kModels / row[0]);
     const SpecResult result = verify(model, options).at(0);
     EXPECT_EQ(to_string(result.verdict), row[2]) << row[0] << " " << row[1] << " " << result.reason;
   }
@@ -58,7 +58,7 @@ TEST(OwnModels, EverySpecificationIsInTheTable) {
   for (const auto& entry : std::filesystem::directory_iterator(kModels)) {
     const std::string extension = entry.path().extension().string();
     if (extension != ".ta" && extension != ".eta") continue;
-    for (const Specification& specification : cli::read_model_file(entry.path()).specifications)
+    for (const Specification& specification : verbs::read_model_file(entry.path()).specifications)
       EXPECT_TRUE(listed.contains({entry.path().filename().string(), specification.name}))
           << entry.path() << " " << specification.name;
   }
@@ -76,13 +76,13 @@ TEST(PublicModels, EveryKnownVerdictIsReached) {
   for (const auto& [file, verdicts] : expected) {
     VerifyOptions options{.timeout_seconds = 120, .threads = 1};
     for (const auto& [specification, verdict] : verdicts) options.specs.push_back(specification);
-    for (const SpecResult& result : verify(cli::read_model_file(folder / file), options))
+    for (const SpecResult& result : verify(verbs::read_model_file(folder / file), options))
       EXPECT_EQ(to_string(result.verdict), verdicts.at(result.spec))
           << file << " " << result.spec << " " << result.reason;
   }
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
     if (entry.path().extension() != ".tla") continue;
-    EXPECT_FALSE(cli::read_model_file(entry.path()).specifications.empty()) << entry.path();
+    EXPECT_FALSE(verbs::read_model_file(entry.path()).specifications.empty()) << entry.path();
   }
 }
 

@@ -155,7 +155,7 @@ TEST(Mutants, OfOurModelsHaveTheVerdictsOfTheirSmallInstances) {
       "violated\n");
   std::size_t changed = 0;
   for (const std::filesystem::path& path : own_models()) {
-    Tally tally = compare_mutants(cli::read_model_file(path), path.stem().string());
+    Tally tally = compare_mutants(verbs::read_model_file(path), path.stem().string());
     print_row(path.stem().string(), tally);
     changed += tally.changed;
   }
@@ -164,7 +164,7 @@ TEST(Mutants, OfOurModelsHaveTheVerdictsOfTheirSmallInstances) {
 
 TEST(Mutants, AreTheSameForTheSameSeedAndDifferFromTheModel) {
   for (const std::filesystem::path& path : own_models()) {
-    const ThresholdAutomaton model = cli::read_model_file(path);
+    const ThresholdAutomaton model = verbs::read_model_file(path);
     const std::vector<Mutant> once = Mutator(model).draw(kSeed, 12);
     const std::vector<Mutant> again = Mutator(model).draw(kSeed, 12);
     ASSERT_EQ(once.size(), 12U) << path;

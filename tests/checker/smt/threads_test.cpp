@@ -16,7 +16,7 @@ namespace parley {
 namespace {
 
 ThresholdAutomaton model(const std::string& name) {
-  return cli::read_model_file(source_dir() + "/models/" + name);
+  return verbs::read_model_file(source_dir() + "/models/" + name);
 }
 
 // Two verdicts of each kind: with n >= 3t a process can be made to accept what others never will.

@@ -22,7 +22,7 @@ Tightest tightest_of(const ThresholdAutomaton& model, const std::string& spec) {
 }
 
 TEST(Tightest, ReliableBroadcastNeedsMoreThanThreeTimesTheFaults) {
-  const ThresholdAutomaton model = cli::read_model_file(kModels / "bracha.ta");
+  const ThresholdAutomaton model = verbs::read_model_file(kModels / "bracha.ta");
   const Tightest relay = tightest_of(model, "relay");
   EXPECT_EQ(relay.condition, "n > 3 * t") << relay.reason;
   ASSERT_EQ(relay.next.size(), 2U);
@@ -34,13 +34,13 @@ TEST(Tightest, ReliableBroadcastNeedsMoreThanThreeTimesTheFaults) {
 }
 
 TEST(Tightest, AWeakerBoundIsFoundWhereItSuffices) {
-  const Tightest unforgeability = tightest_of(cli::read_model_file(kModels / "bracha.ta"), "unforgeability");
+  const Tightest unforgeability = tightest_of(verbs::read_model_file(kModels / "bracha.ta"), "unforgeability");
   EXPECT_NE(unforgeability.condition, "n > 3 * t");
   EXPECT_NE(unforgeability.condition, "");
 }
 
 TEST(Tightest, AStrongerBoundIsFoundWhereTheModelsOwnIsTooWeak) {
-  const ThresholdAutomaton weak = with_resilience(cli::read_model_file(kModels / "bracha.ta"), "n > 2 * t");
+  const ThresholdAutomaton weak = with_resilience(verbs::read_model_file(kModels / "bracha.ta"), "n > 2 * t");
   EXPECT_EQ(tightest_of(weak, "relay").condition, "n > 3 * t");
 }
 

@@ -50,7 +50,7 @@ TEST(Vacuity, RandomRunsVisitWhatIsReachable) {
 TEST(Vacuity, OurOwnModelsAreNotVacuous) {
   const std::filesystem::path models = std::filesystem::path(source_dir()) / "models";
   for (const char* name : {"bracha.ta", "raft_election.ta"}) {
-    const ThresholdAutomaton model = cli::read_model_file(models / name);
+    const ThresholdAutomaton model = verbs::read_model_file(models / name);
     const Vacuity vacuity = find_vacuity(model, verify(model, {}), {.timeout_seconds = 10});
     EXPECT_TRUE(vacuity.premises.empty()) << name << " " << vacuity.premises.front().premise;
     EXPECT_TRUE(vacuity.unreached_locations.empty()) << name << " " << vacuity.unreached_locations.front();

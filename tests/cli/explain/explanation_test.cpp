@@ -84,9 +84,9 @@ class Scripted : public testing::Test {
   }
 
   void complete() {
-    static constexpr cli::ProtocolModule kModule = cli::describe_module<Gullible>("test");
-    static const cli::ProtocolEntry& entry = cli::register_module(kModule);
-    entry.complete(cli::parse_experiment(trace_.experiment, "script"), trace_, SIZE_MAX);
+    static constexpr modules::ProtocolModule kModule = modules::describe_module<Gullible>("test");
+    static const ProtocolEntry& entry = verbs::register_module(kModule);
+    entry.complete(experiment::parse_experiment(trace_.experiment, "script"), trace_, SIZE_MAX);
   }
 
   void expect_explained(const std::string& property, const std::vector<std::size_t>& key_steps,
@@ -94,7 +94,7 @@ class Scripted : public testing::Test {
     complete();
     const Explanation explanation = explain_trace(trace_, property);
     std::string all;
-    for (const std::string& line : cli::explanation_lines(explanation, "")) all += line + "\n";
+    for (const std::string& line : explanation_lines(explanation, "")) all += line + "\n";
     EXPECT_EQ(explanation.key_steps, key_steps) << all;
     for (const std::string& text : texts) EXPECT_PRED_FORMAT2(testing::IsSubstring, text, all);
   }
@@ -130,7 +130,7 @@ TEST_F(Scripted, NoValueOfAReExecutedTraceNeedsParsing) {
   const world::TraceStep& last = trace_.steps.back();
   for (const auto& [text, key] :
        {std::pair{last.text, "term"}, {last.state_text, "length"}, {last.outputs.at(0), "index"}}) {
-    const ValueLayout* layout = explanation.typed->find(text);
+    const traces::ValueLayout* layout = explanation.typed->find(text);
     ASSERT_NE(layout, nullptr) << text;
     EXPECT_EQ(layout->parts.at(0).key, key);
   }
@@ -176,7 +176,7 @@ TEST_F(Scripted, ReplayEndsAtAHandlerThatFailsNow) {
   append(1, 0);
   append(2, 6);
   const cli::TempFolder folder;
-  cli::Command command;
+  Command command;
   command.verb = "replay";
   command.verb = "replay";
   command.files = {folder.path() / "run.trace.jsonl"};
@@ -223,7 +223,7 @@ world::Trace timers_named(const std::string& letters) {
 TEST(Cycle, StartsWhereOnlyTheSameKindsRepeat) {
   std::string letters = "abxaybz";
   for (int round = 0; round < 100; ++round) letters += round % 3 == 0 ? "abc" : "bac";
-  const Cycle cycle = find_cycle(timers_named(letters)).value_or(Cycle{});
+  const traces::Cycle cycle = traces::find_cycle(timers_named(letters)).value_or(traces::Cycle{});
   EXPECT_EQ(cycle.from, 7U);
   EXPECT_EQ(cycle.until, 10U);
   EXPECT_FALSE(cycle.is_exact);
@@ -232,7 +232,7 @@ TEST(Cycle, StartsWhereOnlyTheSameKindsRepeat) {
 TEST(Cycle, IsNoPauseBetweenKindsThatBeganLate) {
   std::string letters;
   for (int round = 0; round < 40; ++round) letters += (round > 20 && round % 8 == 6 ? 'c' : 'b') + std::string(39, 'a');
-  const Cycle cycle = find_cycle(timers_named(letters)).value_or(Cycle{});
+  const traces::Cycle cycle = traces::find_cycle(timers_named(letters)).value_or(traces::Cycle{});
   const std::string turn = letters.substr(cycle.from, cycle.until - cycle.from);
   EXPECT_EQ(std::set(turn.begin(), turn.end()), (std::set{'a', 'b', 'c'}));
 }
@@ -240,14 +240,14 @@ TEST(Cycle, IsNoPauseBetweenKindsThatBeganLate) {
 TEST(Cycle, ARunThatKeepsDoingNewThingsHasNone) {
   std::string letters;
   for (char letter = 'a'; letter <= 'z'; ++letter) letters.append(4, letter);
-  EXPECT_FALSE(find_cycle(timers_named(letters)));
+  EXPECT_FALSE(traces::find_cycle(timers_named(letters)));
 }
 
 TEST(Listing, OfALongRunKeepsTheStepsThatTheExplanationNames) {
   Explanation explanation;
   explanation.sections = {{"Faults", {{300, "a fault"}, {303, "another"}}}};
-  explanation.cycle = Cycle{500, 510};
-  const std::string text = cli::steps_text(timers_named(std::string(1000, 'a')), explanation, false);
+  explanation.cycle = traces::Cycle{500, 510};
+  const std::string text = steps_text(timers_named(std::string(1000, 'a')), explanation, false);
   for (const char* part : {"... 220 further steps ...\n 300 ", "... 196 further steps ...\n      then again",
                            "... 419 further steps ...\n 920 "})
     EXPECT_PRED_FORMAT2(testing::IsSubstring, part, text);
@@ -261,7 +261,7 @@ TEST(Causality, FollowsMessagesAndProcessOrder) {
   trace.steps[4].sent = 1;
   trace.steps[5].kind = world::EventKind::kDeliver;
   trace.steps[5].sequence = 1;
-  EXPECT_EQ(Causality(trace).past_of({5}), (std::vector{true, true, true, false, false, true}));
+  EXPECT_EQ(traces::Causality(trace).past_of({5}), (std::vector{true, true, true, false, false, true}));
 }
 
 }  // namespace

@@ -19,7 +19,8 @@ std::vector<std::optional<std::size_t>> listed_steps(std::uint32_t lies, std::ui
     arrival.sequence = lie;
     arrival.state_text = std::to_string(std::min(lie + 1, effective));
   }
-  const Section section = describe_faults(trace, Causality(trace), tamperings, std::vector(trace.steps.size(), true));
+  const Section section =
+      describe_faults(trace, traces::Causality(trace), tamperings, std::vector(trace.steps.size(), true));
   std::vector<std::optional<std::size_t>> steps;
   steps.reserve(section.facts.size());
   for (const Fact& fact : section.facts) steps.push_back(fact.step);

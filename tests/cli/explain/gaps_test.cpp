@@ -13,7 +13,7 @@ std::string last_gap(std::uint64_t longest_run) {
   found.coverage.timers = 1;
   found.coverage.longest_run = longest_run;
   VerbResult result;
-  add_gaps(found, FoundProbe{}, result);
+  verbs::add_gaps(found, modules::FoundProbe{}, result);
   return result.lines.back();
 }
 

@@ -11,14 +11,14 @@ TEST(Summary, SaysSoFarBesideAFinding) {
   VerbResult result;
   result.verb = "attack";
   result.verdicts = {{"agreement", Verdict::kHolds, 0, "not broken in 4 runs"}};
-  result.verdicts[0].reason = VerdictReason::kSampled;
-  EXPECT_TRUE(summary_text(result).starts_with("holds")) << summary_text(result);
+  result.verdicts[0].reason = experiment::VerdictReason::kSampled;
+  EXPECT_TRUE(explain::summary_text(result).starts_with("holds")) << explain::summary_text(result);
   result.metrics["first_violation_run"] = 3;
-  EXPECT_TRUE(summary_text(result).starts_with("so far")) << summary_text(result);
+  EXPECT_TRUE(explain::summary_text(result).starts_with("so far")) << explain::summary_text(result);
   result.points = nlohmann::json::array({{{"metrics", std::exchange(result.metrics, {})}}});
-  EXPECT_TRUE(summary_text(result).starts_with("so far")) << "nor has a point of a sweep gone on";
+  EXPECT_TRUE(explain::summary_text(result).starts_with("so far")) << "nor has a point of a sweep gone on";
   result.verdicts = {{"delivery", Verdict::kHolds, 0, "in 4 of 4 runs"}};
-  EXPECT_TRUE(summary_text(result).starts_with("holds")) << "one witness is enough";
+  EXPECT_TRUE(explain::summary_text(result).starts_with("holds")) << "one witness is enough";
 }
 
 TEST(Summary, KeepsTheTellingFunctionsOfALongStep) {
@@ -35,7 +35,7 @@ TEST(Summary, KeepsTheTellingFunctionsOfALongStep) {
   code.shown = {{1, "an event", {}, {}}};
   code.suspects = {{.function = 39, .line = 1, .step = 1}};
   std::vector<std::string> lines;
-  add_code_lines(code, lines);
+  explain::add_code_lines(code, lines);
   ASSERT_GT(lines.size(), 17U);
   EXPECT_TRUE(lines[15].ends_with("38.hpp:1 rare")) << lines[15];
   EXPECT_TRUE(lines[16].ends_with("39.hpp:1 suspect")) << lines[16];

@@ -13,11 +13,11 @@ namespace {
 using Lines = std::vector<std::string>;
 
 Lines compared(std::string_view before, std::string_view after) {
-  ValueTable values;
-  const ValueId first = values.add_state(before);
+  traces::ValueTable values;
+  const traces::ValueId first = values.add_state(before);
   Lines lines;
-  for (const Difference& difference : values.compare(first, values.add_state(after), 80))
-    lines.push_back(to_line(difference));
+  for (const traces::Difference& difference : values.compare(first, values.add_state(after), 80))
+    lines.push_back(traces::to_line(difference));
   return lines;
 }
 
@@ -43,14 +43,15 @@ struct Ledger {
 };
 
 Lines compared_by_type(const Ledger& before, const Ledger& after) {
-  TypedValues typed;
+  traces::TypedValues typed;
   for (const Ledger* ledger : {&before, &after}) typed.add(reflect::const_ref(*ledger));
   const std::string first = to_text(before);
   const std::string second = to_text(after);
-  ValueTable values(&typed);
-  const ValueId old = values.add(first);
+  traces::ValueTable values(&typed);
+  const traces::ValueId old = values.add(first);
   Lines lines;
-  for (const Difference& difference : values.compare(old, values.add(second), 80)) lines.push_back(to_line(difference));
+  for (const traces::Difference& difference : values.compare(old, values.add(second), 80))
+    lines.push_back(traces::to_line(difference));
   return lines;
 }
 
@@ -67,15 +68,15 @@ TEST(ValueTable, IgnoresTheFaultWrapper) {
 
 TEST(ValueTable, ReadsJson) {
   const std::string message = R"({"body":{"type":"read_ok","value":"a\"}"}})";
-  EXPECT_EQ(kind_of(message), "read_ok");
+  EXPECT_EQ(traces::kind_of(message), "read_ok");
   EXPECT_EQ(compared(message, R"({"body":{"type":"read_ok","value":7}})"), Lines{R"(body.value: "a\"}" -> 7)"});
 }
 
 TEST(ValueTable, FoldsTheDeepestPartsFirst) {
   const std::string text = "Vote{term: 3, id: Id{words: #aa}, block: Block{view: 1, parents: [1000, 2000, 3000]}}";
-  EXPECT_EQ(brief(text, 80), "Vote{term: 3, id: #aa, block: {view: 1, parents: [1000, 2000, 3000]}}");
-  EXPECT_EQ(brief(text, 60), "Vote{term: 3, id: #aa, block: {view: 1, parents: […]}}");
-  EXPECT_EQ(brief(text, 40), "Vote{term: 3, id: #aa, block: {…}}");
+  EXPECT_EQ(traces::brief(text, 80), "Vote{term: 3, id: #aa, block: {view: 1, parents: [1000, 2000, 3000]}}");
+  EXPECT_EQ(traces::brief(text, 60), "Vote{term: 3, id: #aa, block: {view: 1, parents: […]}}");
+  EXPECT_EQ(traces::brief(text, 40), "Vote{term: 3, id: #aa, block: {…}}");
 }
 
 TEST(ValueTable, SurvivesDeepNesting) {
@@ -88,10 +89,10 @@ TEST(ValueTable, ThePrintedChangesTurnOneMapIntoTheOther) {
   EXPECT_TRUE(rc::check([](const Map& before, const Map& after) {
     const std::string first = to_text(before);
     const std::string second = to_text(after);
-    ValueTable values;
-    const ValueId old = values.add(first);
+    traces::ValueTable values;
+    const traces::ValueId old = values.add(first);
     Map patched = before;
-    for (const Difference& difference : values.compare(old, values.add(second), 80)) {
+    for (const traces::Difference& difference : values.compare(old, values.add(second), 80)) {
       const auto key = static_cast<std::uint8_t>(std::stoul(difference.path.substr(1)));
       patched.erase(key);
       if (!difference.after.empty()) patched[key] = static_cast<std::uint32_t>(std::stoul(difference.after));

@@ -56,16 +56,16 @@ struct Unserved {
 };
 
 std::string explained_wait(bool orders) {
-  static constexpr cli::ProtocolModule kModule = cli::describe_module<Unserved>("test");
-  static const cli::ProtocolEntry& entry = cli::register_module(kModule);
+  static constexpr modules::ProtocolModule kModule = modules::describe_module<Unserved>("test");
+  static const ProtocolEntry& entry = verbs::register_module(kModule);
   world::Trace trace;
   trace.protocol = Unserved::kName;
   trace.engine = "explore";
   trace.experiment = {{"protocol", Unserved::kName}, {"n", 2U}, {"t", 0U}, {"parameters", {{"orders", orders}}}};
   for (std::uint32_t id = 0; id < 3; ++id) trace.steps.emplace_back().process = id;
-  entry.complete(cli::parse_experiment(trace.experiment, "script"), trace, SIZE_MAX);
+  entry.complete(experiment::parse_experiment(trace.experiment, "script"), trace, SIZE_MAX);
   std::string all;
-  for (const std::string& line : cli::explanation_lines(explain_trace(trace, "served"), "")) all += line + "\n";
+  for (const std::string& line : explanation_lines(explain_trace(trace, "served"), "")) all += line + "\n";
   return all;
 }
 

@@ -34,7 +34,7 @@ TEST(RunFigures, AnElementIsStableFromTheLastReadThatLacksIt) {
   EXPECT_EQ(figures_of(record, instance).at("stable_latency_ms_max"), 48);
   EXPECT_EQ(figures_of(record, instance).at("latency_ms_p50"), 2);
   record.note_fault(20'000, {0, FaultKind::kPause, true}, instance.roster);
-  EXPECT_NE(cli::run_plots(record, instance).find("<title>pause: n0</title>"), std::string::npos);
+  EXPECT_NE(targets::run_plots(record, instance).find("<title>pause: n0</title>"), std::string::npos);
 }
 
 TEST(RunFigures, ALateReplyStaysWithItsRequestInTheHistory) {

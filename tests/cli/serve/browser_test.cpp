@@ -27,7 +27,7 @@ class PageFixture : public SiteFixture {
     open(document);
     server_ = std::make_unique<tcp::HttpServer>(
         io_, tcp::Address{"127.0.0.1", 0}, [this](const tcp::HttpRequest& request) { return site_->respond(request); },
-        WalkSite::kLimits);
+        targets::WalkSite::kLimits);
     thread_ = std::thread([this] { io_.run(); });
     browser_ = std::make_unique<Browser>(chromium(), "http://127.0.0.1:" + std::to_string(server_->port()) + "/");
   }

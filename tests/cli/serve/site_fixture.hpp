@@ -22,12 +22,12 @@ inline constexpr std::string_view kBracha = R"({
     "protocol": "bracha", "n": 4, "t": 1, "parameters": {"sender": 3, "value": 1},
     "faults": {"byzantine": [{"process": 3, "strategies": []}]}, "explore": {"values": [0, 1]}})";
 
-inline WalkSite make_site(std::string_view document, const std::atomic<bool>& stop) {
-  Experiment experiment = parse_experiment_text(document, "test.json", {});
+inline targets::WalkSite make_site(std::string_view document, const std::atomic<bool>& stop) {
+  Experiment experiment = experiment::parse_experiment_text(document, "test.json", {});
   VerbOptions options;
   options.stop = &stop;
   std::unique_ptr<explore::Walk> walk =
-      experiment.is_plain ? walk_plain(experiment) : find_protocol(experiment).walk(experiment, options);
+      experiment.is_plain ? verbs::walk_plain(experiment) : verbs::find_protocol(experiment).walk(experiment, options);
   return {std::move(experiment), std::move(walk), stop};
 }
 
@@ -54,10 +54,10 @@ class SiteFixture : public testing::Test {
     EXPECT_EQ(answer.status, 200U) << answer.body;
     return nlohmann::json::parse(answer.body);
   }
-  void open(std::string_view document) { site_ = std::make_unique<WalkSite>(make_site(document, stop_)); }
+  void open(std::string_view document) { site_ = std::make_unique<targets::WalkSite>(make_site(document, stop_)); }
 
   std::atomic<bool> stop_{false};
-  std::unique_ptr<WalkSite> site_;
+  std::unique_ptr<targets::WalkSite> site_;
 };
 
 }  // namespace parley::cli

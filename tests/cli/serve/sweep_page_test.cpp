@@ -55,9 +55,9 @@ TEST(SweepPage, GivesUnitsAndFoldsConstantMetrics) {
 }
 
 TEST(SweepPage, CsvTextIsNeverAFormula) {
-  for (const std::string text : {"=1", "+1", "-a", "@a", " =1", "\t1"}) EXPECT_EQ(csv_field(text), "'" + text);
-  EXPECT_EQ(csv_field("=a(\"b\",1)"), "\"'=a(\"\"b\"\",1)\"");
-  EXPECT_EQ(csv_field("a-b"), "a-b");
+  for (const std::string text : {"=1", "+1", "-a", "@a", " =1", "\t1"}) EXPECT_EQ(verbs::csv_field(text), "'" + text);
+  EXPECT_EQ(verbs::csv_field("=a(\"b\",1)"), "\"'=a(\"\"b\"\",1)\"");
+  EXPECT_EQ(verbs::csv_field("a-b"), "a-b");
 }
 
 TEST(SweepPage, LabelsDoNotOverlapAndDownloadsAreSvg) {
@@ -68,7 +68,7 @@ TEST(SweepPage, LabelsDoNotOverlapAndDownloadsAreSvg) {
   for (const json& points : {swept_grid(11, 10), swept_grid(70, 9), swept_grid(110, 2), names})
     page.results.push_back({{"points", points}});
   const TempFolder folder;
-  write_text(folder.path() / "sweep.html", to_html(page));
+  experiment::write_text(folder.path() / "sweep.html", to_html(page));
   Browser browser(chromium(), "file://" + (folder.path() / "sweep.html").string());
   EXPECT_EQ(browser.evaluate(R"([...document.querySelectorAll('svg')].map(svg => {
     const frame = svg.getBoundingClientRect();

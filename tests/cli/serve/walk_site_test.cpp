@@ -64,8 +64,8 @@ TEST_F(SiteFixture, ATraceOfTheWalkReplaysAndIsFollowed) {
   std::istringstream file(text);
   const world::Trace trace = world::parse_trace(file, "walk");
   EXPECT_EQ(trace.steps.size(), 3U + 3U);
-  const Experiment experiment = parse_experiment(trace.experiment, "walk");
-  const VerbResult replayed = find_protocol(experiment).replay(experiment, trace);
+  const Experiment experiment = experiment::parse_experiment(trace.experiment, "walk");
+  const VerbResult replayed = verbs::find_protocol(experiment).replay(experiment, trace);
   for (const PropertyVerdict& verdict : replayed.verdicts)
     EXPECT_NE(verdict.verdict, Verdict::kViolated) << verdict.note;
   const tcp::HttpAnswer answer = site_->respond(post("/follow", text));

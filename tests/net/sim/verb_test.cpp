@@ -8,11 +8,11 @@ namespace parley::cli {
 namespace {
 
 VerbResult simulate(const nlohmann::json& document, unsigned threads, std::uint64_t seed) {
-  const Experiment experiment = parse_experiment(document, "experiment.json");
+  const Experiment experiment = experiment::parse_experiment(document, "experiment.json");
   VerbOptions options;
   options.threads = threads;
   options.seed = seed;
-  VerbResult result = find_protocol(experiment).simulate(experiment, options);
+  VerbResult result = verbs::find_protocol(experiment).simulate(experiment, options);
   result.metrics.erase("messages_per_second");
   return result;
 }
@@ -74,7 +74,7 @@ TEST(Simulate, WeakQuorumsAreViolatedInSomeRun) {
   weak["parameters"].update({{"echo_quorum", 2}, {"ready_support", 2}, {"delivery_quorum", 2}});
   weak["runs"] = 500;
   const VerbResult result = simulate(weak, 2, 1);
-  EXPECT_EQ(exit_status(result), kExitViolated);
+  EXPECT_EQ(experiment::exit_status(result), experiment::kExitViolated);
   ASSERT_EQ(result.traces.size(), 1U);
   EXPECT_TRUE(result.traces[0].counterexample);
   EXPECT_EQ(result.traces[0].trace.violation, "agreement");

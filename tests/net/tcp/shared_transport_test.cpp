@@ -21,7 +21,7 @@ struct SenderLog : TransportHandler {
 FleetKeys two_groups() {
   FleetKeys keys = make_keys(4, 0, std::chrono::milliseconds(1));
   keys.cluster.groups = {2, 2};
-  keys.cluster.addresses = cli::loopback_addresses(4);
+  keys.cluster.addresses = deploy::loopback_addresses(4);
   return keys;
 }
 
@@ -58,7 +58,7 @@ TEST(SharedTransport, GroupsCoverAllNodesAndStartAtTheirFirst) {
 TEST(LoopbackAddresses, StayReservedUntilTheirListenersStart) {
   using Tcp = boost::asio::ip::tcp;
   boost::asio::io_context io;
-  for (const Address& address : cli::loopback_addresses(8)) {
+  for (const Address& address : deploy::loopback_addresses(8)) {
     Tcp::acceptor stranger(io, Tcp::v4());
     boost::system::error_code error;
     stranger.bind({boost::asio::ip::address_v4::loopback(), address.port}, error);

@@ -126,10 +126,10 @@ class Nesting {
 };
 
 TEST(OrdinaryTypes, AFieldThatTheListLeavesOutIsRefused) {
-  EXPECT_NO_THROW(cli::check_field_lists(TableOf<Least<std::pair<Holder, Nesting>>>::kTable));
-  EXPECT_THROW(cli::check_field_lists(TableOf<Least<std::vector<Forgetful>>>::kTable), InputError);
-  EXPECT_THROW(cli::check_field_lists(TableOf<Least<DigestOf<Forgetful>>>::kTable), InputError);
-  EXPECT_THROW(cli::check_field_lists(TableOf<Least<Overlapping>>::kTable), InputError);
+  EXPECT_NO_THROW(modules::check_field_lists(TableOf<Least<std::pair<Holder, Nesting>>>::kTable));
+  EXPECT_THROW(modules::check_field_lists(TableOf<Least<std::vector<Forgetful>>>::kTable), InputError);
+  EXPECT_THROW(modules::check_field_lists(TableOf<Least<DigestOf<Forgetful>>>::kTable), InputError);
+  EXPECT_THROW(modules::check_field_lists(TableOf<Least<Overlapping>>::kTable), InputError);
 }
 
 struct Unhandled : Least<bool> {

@@ -64,7 +64,7 @@ TEST(RingElection, SendsAsManyMessagesAsTheLiteratureSays) {
   for (const VerbResult& result : messages("chang_roberts", "drawn")) {
     double harmonic = 0;
     for (double k = 1; k <= n; ++k) harmonic += 1 / k;
-    const Interval& sent = result.intervals.at("messages");
+    const experiment::Interval& sent = result.intervals.at("messages");
     EXPECT_NEAR(sent.mean, n * harmonic + n, 4 * sent.deviation / std::sqrt(200)) << n;
     n *= 4;
   }

@@ -24,7 +24,7 @@ TEST(CycleColouring, ThreeColoursTakeAsManyRoundsWhateverTheLength) {
 
 TEST(CycleColouring, OneRoundLeavesThePublishedShareOfEdges) {
   const VerbResult result = coloured({"n=1000", "parameters/algorithm=one_round", "runs=400"});
-  const Interval& share = result.intervals.at("monochromatic");
+  const experiment::Interval& share = result.intervals.at("monochromatic");
   const double error = share.deviation / std::sqrt(400);
   EXPECT_NEAR(share.mean, 94835.0 / 393216, 4 * error);
   EXPECT_LT(error, 0.001);

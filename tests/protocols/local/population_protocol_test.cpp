@@ -46,7 +46,7 @@ TEST(PopulationProtocol, OrderedAgentsRecogniseALanguage) {
 TEST(PopulationProtocol, ALeaderTakesAsManyMeetingsAsInTheory) {
   const VerbResult result = met(&ProtocolEntry::simulate, {"n=16", "runs=1000", "parameters/task=leader_election",
                                                            "parameters/leisure_ticks=200", "parameters/steady=1"});
-  const Interval& meetings = result.intervals.at("meetings_to_right");
+  const experiment::Interval& meetings = result.intervals.at("meetings_to_right");
   EXPECT_NEAR(meetings.mean, 15 * 15, 4 * meetings.deviation / std::sqrt(1000));
 }
 

@@ -24,7 +24,7 @@ TEST_F(BuildInputs, AChangedSearchPathOrAShadowingHeaderIsCompiled) {
 
 TEST_F(BuildInputs, AHeaderThatWasOnlyAskedForCounts) {
   const std::vector<std::string> search_path{folder_.path()};
-  HeaderLookups lookups(search_path);
+  modules::HeaderLookups lookups(search_path);
   lookups.add(folder_.path() / "sub/a.h", "#if __has_include(<lib/b.h>) || __has_include(\"c.inc\")\n");
   EXPECT_EQ(lookups.candidates().size(), 0U);
   expect_status(0, "mkdir lib sub; touch lib/b.h sub/c.inc lib/unrelated.h");

@@ -56,9 +56,9 @@ struct Reader {
   static std::optional<ConfigProblem> validate(const Config&) { return std::nullopt; }
 };
 
-const cli::ProtocolEntry& reader_entry() {
-  static constexpr cli::ProtocolModule kModule = cli::describe_module<Reader>("test");
-  static const cli::ProtocolEntry& entry = cli::register_module(kModule);
+const ProtocolEntry& reader_entry() {
+  static constexpr modules::ProtocolModule kModule = modules::describe_module<Reader>("test");
+  static const ProtocolEntry& entry = verbs::register_module(kModule);
   return entry;
 }
 
@@ -91,9 +91,9 @@ TEST(Declarations, SurviveErasure) {
 }
 
 TEST(Declarations, AMonitorSaysWhatItsPropertiesNeed) {
-  const cli::ProtocolEntry& entry = reader_entry();
-  const cli::VerbResult result =
-      entry.simulate(cli::parse_experiment({{"protocol", entry.name}, {"n", 2U}, {"t", 0U}}, "test"), {});
+  const ProtocolEntry& entry = reader_entry();
+  const VerbResult result =
+      entry.simulate(experiment::parse_experiment({{"protocol", entry.name}, {"n", 2U}, {"t", 0U}}, "test"), {});
   ASSERT_EQ(result.verdicts.size(), 3U);
   EXPECT_EQ(result.verdicts[0].verdict, Verdict::kHolds) << "the run must not end before its first output";
   EXPECT_EQ(result.verdicts[1].verdict, Verdict::kUnknown);

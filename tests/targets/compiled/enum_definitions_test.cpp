@@ -11,8 +11,8 @@ namespace parley::cli {
 namespace {
 
 TEST(EnumDefinitions, AreFoundInAnySpelling) {
-  const std::set<EnumDefinition> expected{{"A", {"a", "b", "c"}}, {"B", {"d", "e"}}, {"C", {}}, {"", {"f"}}};
-  EXPECT_EQ(find_enum_definitions(R"source(
+  const std::set<modules::EnumDefinition> expected{{"A", {"a", "b", "c"}}, {"B", {"d", "e"}}, {"C", {}}, {"", {"f"}}};
+  EXPECT_EQ(modules::find_enum_definitions(R"source(
       enum class Opaque : int; enum Plain { x }; void f(enum Plain p) { x, y; }
       auto s = "\" enum class S { x }"; auto r = R"-( " enum class R { x } )-";
       enum class [[nodiscard]] A : std::conditional_t<true, int, long> { a = ',', b [[deprecated]] = 1'000,
@@ -56,15 +56,17 @@ TEST_F(EnumsInSource, EveryEngineHasAllValuesAndRefusesOthers) {
 enum class Wide : std::uint16_t { kFine, kGone = 410 };
 
 TEST(EnumsInAProgram, NothingHoldsAgainstAnAdversaryThatLackedValues) {
-  static constexpr ProtocolModule kModule = describe_module<status::Status<Wide>>("test");
-  const ProtocolEntry& entry = register_module(kModule);
+  static constexpr modules::ProtocolModule kModule = modules::describe_module<status::Status<Wide>>("test");
+  const ProtocolEntry& entry = verbs::register_module(kModule);
   const std::atomic<bool> stop = false;
   VerbOptions options;
   options.stop = &stop;
   options.runs = 20;
   for (const auto search : {entry.explore, entry.attack}) {
     const auto verdict_with = [&](const std::string& faults) {
-      return search(parse_experiment_text(R"({"protocol": "status", "n": 3, )" + faults + "}", "e.json", {}), options)
+      return search(
+                 experiment::parse_experiment_text(R"({"protocol": "status", "n": 3, )" + faults + "}", "e.json", {}),
+                 options)
           .verdicts.at(0);
     };
     EXPECT_EQ(verdict_with(R"("t": 0)").verdict, Verdict::kHolds);

@@ -26,14 +26,14 @@ nlohmann::json runs_of(const ProtocolEntry& entry, const Experiment& experiment)
 
 TEST(HotLoops, MakeTheSameRunsAsTheGenericLoops) {
   std::size_t compared = 0;
-  for (const ProtocolEntry& entry : registry()) {
+  for (const ProtocolEntry& entry : verbs::registry()) {
     const std::string file = source_dir() + "/examples/" + std::string(entry.name) + ".json";
-    ProtocolModule generic = loaded_module(entry.name);
+    modules::ProtocolModule generic = modules::loaded_module(entry.name);
     if (std::exchange(generic.hot_loops, nullptr) == nullptr || !std::filesystem::exists(file)) continue;
-    Experiment experiment = read_experiment(file, {});
+    Experiment experiment = experiment::read_experiment(file, {});
     entry.validate(experiment);
     const nlohmann::json specialized = runs_of(entry, experiment);
-    EXPECT_EQ(runs_of(register_module(generic), experiment), specialized) << entry.name;
+    EXPECT_EQ(runs_of(verbs::register_module(generic), experiment), specialized) << entry.name;
     ++compared;
   }
   EXPECT_GT(compared, 4U);

@@ -144,7 +144,7 @@ TEST_F(OwnFolder, UnusableSourcesAreRefused) {
   expect_output(2, "echo text >text.so; parley list --source text.so", "expected a module");
   folder_.write("old.cpp",
                 "#include \"modules/export.hpp\"\n"
-                "extern \"C\" const parley::cli::ModuleExport parley_module{\"0.0.1\"};\n");
+                "extern \"C\" const parley::modules::ModuleExport parley_module{\"0.0.1\"};\n");
   expect_output(2, "c++ -std=c++23 -I\"$SOURCE\" -fPIC -shared old.cpp -o old.so; parley list --source old.so",
                 "built for Parley 0.0.1");
 }
@@ -158,15 +158,16 @@ TEST_F(OwnFolder, AnExperimentCannotNameCode) {
 }
 
 TEST(SourceScan, IgnoresCommentsStringsAndDeclarations) {
-  EXPECT_FALSE(scan_source("// struct Protocol {\n/* struct Protocol { */ \"struct Protocol {\" struct Protocol;")
-                   .defines_protocol);
-  const SourceScan scan = scan_source("\xef\xbb\xbf# include \"a.hpp\"\r\nstruct\tProtocol\r\n{");
+  EXPECT_FALSE(
+      modules::scan_source("// struct Protocol {\n/* struct Protocol { */ \"struct Protocol {\" struct Protocol;")
+          .defines_protocol);
+  const modules::SourceScan scan = modules::scan_source("\xef\xbb\xbf# include \"a.hpp\"\r\nstruct\tProtocol\r\n{");
   EXPECT_TRUE(scan.defines_protocol);
   EXPECT_EQ(scan.includes, std::vector<std::string>{"a.hpp"});
 }
 
 TEST(DependencyRule, UnescapesFileNames) {
-  EXPECT_EQ(parse_dependencies("object: a\\ b.cpp \\\n c$$\\#.hpp\n"),
+  EXPECT_EQ(modules::parse_dependencies("object: a\\ b.cpp \\\n c$$\\#.hpp\n"),
             (std::vector<std::string>{"a b.cpp", "c$#.hpp"}));
 }
 

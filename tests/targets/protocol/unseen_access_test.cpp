@@ -9,9 +9,10 @@ namespace parley::cli {
 namespace {
 
 // The code begins in line 7 of a.hpp.
-std::optional<UnseenAccess> access_in(const std::string& code) {
-  return unseen_access_in_code("void* before;\nstruct parley_users_code_begins;\n# 6 \"a.hpp\" 1\nstruct Echo {};\n" +
-                               code + "\nstruct parley_users_code_ends;\nvoid* after;\n");
+std::optional<targets::UnseenAccess> access_in(const std::string& code) {
+  return targets::unseen_access_in_code(
+      "void* before;\nstruct parley_users_code_begins;\n# 6 \"a.hpp\" 1\nstruct Echo {};\n" + code +
+      "\nstruct parley_users_code_ends;\nvoid* after;\n");
 }
 
 TEST(UnseenAccess, CodeThatCouldGetPastTheSymbolicTypesIsRefusedWithItsLine) {
@@ -22,7 +23,7 @@ TEST(UnseenAccess, CodeThatCouldGetPastTheSymbolicTypesIsRefusedWithItsLine) {
         "int f(unsigned) {} int f(auto) {}", "template <class T> int f(T) {} auto f(unsigned) const -> int {}",
         "int f(SymbolicCount) {} int f(long) {}", "mutable unsigned n;", "[[maybe_unused]] mutable unsigned n;",
         "long double x;", "const_cast<Config&>(config)"}) {
-    const std::optional<UnseenAccess> found = access_in(code);
+    const std::optional<targets::UnseenAccess> found = access_in(code);
     ASSERT_TRUE(found) << code;
     EXPECT_EQ(found->place, (derive::SourceLine{"a.hpp", 7})) << code;
   }
@@ -39,7 +40,7 @@ TEST(UnseenAccess, OrdinaryCodePasses) {
 }
 
 // A handler with these statements.
-std::optional<UnseenAccess> access_in_handler(const std::string& statements) {
+std::optional<targets::UnseenAccess> access_in_handler(const std::string& statements) {
   return access_in(R"(struct Config { SymbolicCount n, t; };
 struct State { SymbolicSet votes; bool bit; SymbolicCount both() const { return votes.size(); }
                SymbolicCount take(SymbolicId id) { votes.insert(id); return votes.size(); } };
@@ -63,7 +64,7 @@ TEST(UnseenAccess, AnOperandMayNotWriteWhatAnotherReads) {
         "const Adder more{state}; x = state.both() < more(from);", "x = shift<2>(state) + state.both();",
         "f(add(state, from), state.both());", "x = (state.votes.insert(from) ? 1 : 0) + state.votes.size();",
         "x = std::exchange(state.votes, {}).size() != std::max(state.both(), config.t);"}) {
-    const std::optional<UnseenAccess> found = access_in_handler(code);
+    const std::optional<targets::UnseenAccess> found = access_in_handler(code);
     ASSERT_TRUE(found) << code;
     EXPECT_EQ(found->place.line, 19U) << code;
   }
@@ -145,11 +146,11 @@ void handle(const Config& config, State& state, int value) {)" +
 
 TEST(Lookups, ConstantTablesAndMasksAreToldFromTallies) {
   const auto looks_up = [](const std::string& statement) {
-    return has_lookups(R"(struct parley_users_code_begins;
+    return targets::has_lookups(R"(struct parley_users_code_begins;
 constexpr std::array<Kind, 4> kKinds{};  constexpr bool kFlags[8] = {};  constexpr auto kMask = 5U;
 struct State { std::array<std::optional<Value>, 2> kept; std::map<Value, std::set<Value>> votes; };
 void handle(const Config& config, State& state, Value value) { )" +
-                       statement + "}");
+                                statement + "}");
   };
   for (const char* code :
        {"kKinds[value];", "ns::kFlags[value & 7];", "kKinds.at(value);", "config.weights[value];",
@@ -167,7 +168,9 @@ void handle(const Config& config, State& state, Value value) { )" +
 
 TEST(UnseenAccess, GlobalsAndUnknownImportsAreRefused) {
   const auto word_of = [](const std::string& name, const std::string& section) {
-    return unseen_access_in_symbols(name + "  |0|  b  |OBJECT|8|  |" + section + "\n").value_or(UnseenAccess{}).word;
+    return targets::unseen_access_in_symbols(name + "  |0|  b  |OBJECT|8|  |" + section + "\n")
+        .value_or(targets::UnseenAccess{})
+        .word;
   };
   EXPECT_EQ(word_of("rand", "*UND*"), "rand");
   EXPECT_EQ(word_of("std::chrono::_V2::steady_clock::now()", "*UND*"), "now");

@@ -14,8 +14,8 @@ struct ToyOptions {
   int limit = 9;
 };
 
-VerbOutcome verify_toy(const VerbCall& call) {
-  VerbResult result = empty_result(call.command);
+targets::VerbOutcome verify_toy(const VerbCall& call) {
+  VerbResult result = verbs::empty_result(call.command);
   PropertyVerdict verdict{.property = "small", .verdict = Verdict::kHolds, .strength = Strength::kExhaustive};
   std::ifstream in(result.file);
   if (!in) throw InputError(result.file, "", "expected a readable file, found none");
@@ -24,12 +24,12 @@ VerbOutcome verify_toy(const VerbCall& call) {
       verdict = {"small", Verdict::kViolated, 0, fmt::format("<{}> is too large", number)};
   if (!in.eof()) throw InputError(result.file, "", "expected whole numbers");
   result.verdicts.push_back(verdict);
-  add_scope({.on = {}, .off = {}, .limits = {{"file", "the numbers of one file"}}}, result);
+  experiment::add_scope({.on = {}, .off = {}, .limits = {{"file", "the numbers of one file"}}}, result);
   return {std::move(result)};
 }
 
-Target open_toy(Command command) {
-  static constexpr Target::Verb kVerbs[] = {{"verify", verify_toy}, {"explore", verify_toy}};
+targets::Target open_toy(Command command) {
+  static constexpr targets::Target::Verb kVerbs[] = {{"verify", verify_toy}, {"explore", verify_toy}};
   return {std::move(command), kVerbs};
 }
 
@@ -37,12 +37,12 @@ void declare_toy_options(CLI::App& app, Command& command) {
   app.get_subcommand("verify")->add_option("--limit", command.own<ToyOptions>().limit, "the largest number allowed");
 }
 
-const TargetType kToyTarget{"a toy", open_toy, declare_toy_options};
+const targets::TargetType kToyTarget{"a toy", open_toy, declare_toy_options};
 
 }  // namespace
 }  // namespace parley::cli
 
 int main(int argc, char** argv) {
-  parley::cli::add_input_kind({"a toy", &parley::cli::kToyTarget, ".toy", nullptr, "verify tour explore", "table"});
+  parley::targets::add_input_kind({"a toy", &parley::cli::kToyTarget, ".toy", nullptr, "verify tour explore", "table"});
   return parley::cli::run_command(argc, argv);
 }

@@ -19,7 +19,7 @@
 #include "verbs/core/untestable.hpp"
 #include "verbs/replay/read_traces.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 using Faulty = faults::Mixed<Erased>;
@@ -189,7 +189,7 @@ class ConformingAttack {
   }
 
   PropertyVerdict rejection_in(VerbResult& result) const {
-    const KeptTrace& kept = result.traces.back();
+    const experiment::KeptTrace& kept = result.traces.back();
     const VerbResult again = conform_to_first_order(experiment_of(kept.trace, kept.name), kept.trace, mapped_, nullptr);
     check(again.verdicts.front().verdict == Verdict::kViolated, "a rejected run conforms when it is replayed");
     result.metrics["first_rejected_step"] = again.metrics.at("first_rejected_step");
@@ -204,7 +204,8 @@ class ConformingAttack {
     if (!has_moved) note += "; none has a transition of the model";
     const bool conforms = has_moved && counters_[kConformingRuns] == runs_;
     if (conforms && !is_complete_)
-      return unknown_verdict(std::string(kConformance), VerdictReason::kCutShort, note, seconds);
+      return experiment::unknown_verdict(std::string(kConformance), experiment::VerdictReason::kCutShort, note,
+                                         seconds);
     return {std::string(kConformance), conforms ? Verdict::kHolds : Verdict::kUnknown, seconds, note};
   }
 
@@ -220,10 +221,10 @@ class ConformingAttack {
 }  // namespace
 
 VerbResult attack_with_conformance(const Experiment& experiment, const VerbOptions& verb, const MappedModel& mapped) {
-  const ProtocolModule& protocol = loaded_module(experiment.protocol);
+  const modules::ProtocolModule& protocol = modules::loaded_module(experiment.protocol);
   ConformingAttack attack(mapped);
   const auto run = [&](const Experiment& instance, const faults::CampaignOptions& options) {
-    const ErasedConfig config = honest_config<Erased>(instance);
+    const ErasedConfig config = modules::honest_config<Erased>(instance);
     return attack.run(config, without_lost_folders(options, config));
   };
   std::set<std::string> exclusions;
@@ -241,4 +242,4 @@ VerbResult attack_with_conformance(const Experiment& experiment, const VerbOptio
                             require_whole_enums(experiment, AdversaryOf::kAttack, std::move(result)));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

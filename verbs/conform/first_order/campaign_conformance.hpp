@@ -4,9 +4,9 @@
 #include "verbs/conform/proof.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Adds the verdict `conformance`. A rejection ends the campaign like a violation. Throws InputError.
 VerbResult attack_with_conformance(const Experiment& experiment, const VerbOptions& verb, const MappedModel& mapped);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

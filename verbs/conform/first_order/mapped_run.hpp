@@ -16,7 +16,7 @@
 #include "support/function_ref.hpp"
 #include "verbs/conform/proof.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // P is Erased or faults::Mixed<Erased>.
 template <Process P>
@@ -106,4 +106,4 @@ class MappedRun {
   std::string failure_;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,9 +8,9 @@
 #include "verbs/conform/first_order/trace_conformance.hpp"
 #include "verbs/conform/model_standing.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
-struct FirstOrderEngines : Plugin {
+struct FirstOrderEngines : modules::Plugin {
   static constexpr const char* kName = "first_order";
   decltype(&first_order::read_pyv) read = first_order::read_pyv;
   decltype(&conform::make_executable) executable = conform::make_executable;
@@ -20,4 +20,4 @@ struct FirstOrderEngines : Plugin {
   decltype(&attack_with_conformance) attack = attack_with_conformance;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

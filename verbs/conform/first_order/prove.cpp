@@ -9,7 +9,7 @@
 #include "support/error.hpp"
 #include "support/streams.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 void add_proof(const Proof& proof, const first_order::Resources& resources, VerbResult& result) {
   const auto begin = std::chrono::steady_clock::now();
@@ -21,7 +21,7 @@ void add_proof(const Proof& proof, const first_order::Resources& resources, Verb
   verdict.strength = Strength::kProved;
   const first_order::Report report = first_order::verify(model, options);
   for (const std::string& warning : report.warnings)
-    complain(fmt::format("warning: {}: {}", proof.file.string(), warning));
+    support::complain(fmt::format("warning: {}: {}", proof.file.string(), warning));
   for (const first_order::Finding& finding : report.findings) {
     if (finding.verdict == Verdict::kHolds || verdict.verdict == Verdict::kViolated) continue;
     verdict.verdict = finding.verdict;
@@ -31,4 +31,4 @@ void add_proof(const Proof& proof, const first_order::Resources& resources, Verb
   result.verdicts.push_back(std::move(verdict));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

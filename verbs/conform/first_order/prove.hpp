@@ -5,9 +5,9 @@
 #include "experiment/result.hpp"
 #include "verbs/conform/proof.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Adds a verdict on all invariants of the model, named by its file. If they hold, its note is the proof's scope.
 void add_proof(const Proof& proof, const first_order::Resources& resources, VerbResult& result);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -7,19 +7,19 @@
 #include "support/streams.hpp"
 #include "verbs/conform/model_standing.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 ModelStanding prove_or_watch(conform::ExecutableModel& compiled, unsigned threads, const std::atomic<bool>& stop) {
   std::vector<first_order::Invariant> goals = compiled.model.invariants;
   if (goals.empty()) return {compiled.file, {kNoSafetyProperty}};
   if (std::ranges::any_of(goals, &first_order::Invariant::safety))
     std::erase_if(goals, [](const first_order::Invariant& goal) { return !goal.safety; });
-  const StopRelay relay(stop);
+  const experiment::StopRelay relay(stop);
   first_order::Options options{.resources = {standing_deadline(), relay.token(), threads}, .depth = 0};
   for (const first_order::Invariant& goal : goals) options.properties.push_back(goal.name);
   const first_order::Report report = first_order::verify(compiled.model, options);
   for (const std::string& warning : report.warnings)
-    if (is_first_rank()) complain(fmt::format("warning: {}: {}", compiled.file, warning));
+    if (experiment::is_first_rank()) support::complain(fmt::format("warning: {}: {}", compiled.file, warning));
   ModelStanding standing{compiled.file};
   for (std::size_t i = 0; i < goals.size(); ++i) {
     const first_order::Finding& finding = report.findings.at(i);
@@ -30,4 +30,4 @@ ModelStanding prove_or_watch(conform::ExecutableModel& compiled, unsigned thread
   return standing;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

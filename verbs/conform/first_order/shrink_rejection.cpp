@@ -8,7 +8,7 @@
 #include "checker/campaign/shrink/run_shrinker.hpp"
 #include "verbs/conform/first_order/mapped_run.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 using Attacked = faults::Mixed<Erased>;
@@ -102,4 +102,4 @@ faults::Case shrink_rejection(const RejectedRun& run, const MappedModel& mapped,
   return shrinker.least();
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

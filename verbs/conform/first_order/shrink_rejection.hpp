@@ -11,7 +11,7 @@
 #include "checker/campaign/shrink/case.hpp"
 #include "verbs/conform/proof.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 struct RejectedRun {
   faults::FaultPlan plan;
@@ -26,4 +26,4 @@ faults::Case shrink_rejection(const RejectedRun& run, const MappedModel& mapped,
                               const faults::CampaignInstance& instance, const faults::CampaignOptions& options,
                               faults::Cutoff& cutoff);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,7 +8,7 @@
 #include "net/world/replay.hpp"
 #include "verbs/conform/first_order/mapped_run.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // The mapping sees re-executed steps, which say nothing of the recorded run unless they lead to its states.
@@ -40,7 +40,7 @@ VerbResult conform_to_first_order(const Experiment& experiment, const world::Tra
                                   const std::atomic<bool>* stop) {
   using Kind = conform::RunVerdict::Kind;
   const auto begin = std::chrono::steady_clock::now();
-  const faults::MixedConfig<Erased> config = mixed_config<Erased>(experiment);
+  const faults::MixedConfig<Erased> config = modules::mixed_config<Erased>(experiment);
   const conform::RunVerdict found = world::is_of_protocol_alone(trace)
                                         ? check_trace<Erased>(experiment, trace, mapped, config.honest, stop)
                                         : check_trace<faults::Mixed<Erased>>(experiment, trace, mapped, config, stop);
@@ -71,4 +71,4 @@ VerbResult conform_to_first_order(const Experiment& experiment, const world::Tra
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

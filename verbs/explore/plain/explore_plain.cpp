@@ -11,7 +11,7 @@
 #include "support/error.hpp"
 #include "verbs/explore/explore_summary.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -50,7 +50,7 @@ std::unique_ptr<plain::Instance> make_instance(const Experiment& experiment, boo
   std::string expectation;
   std::unique_ptr<plain::Instance> instance = entry.make(read_values(experiment, entry), symmetry, expectation);
   if (instance == nullptr) experiment.parameters().fail(expectation);
-  instance_detail::check_property_names(experiment, instance->system().properties());
+  modules::instance_detail::check_property_names(experiment, instance->system().properties());
   return instance;
 }
 
@@ -159,7 +159,7 @@ bool ends(explore::System& system, const explore::Path& path) {
 // As judge_replay(), but whether the run was cut short is seen, not believed.
 Verdict judge_run(const PropertyInfo& property, std::size_t index, const plain::Run& run, const world::Trace& trace,
                   bool ran_to_its_end) {
-  if (!is_liveness(property.kind)) return judge_replay(property, index, run, trace);
+  if (!is_liveness(property.kind)) return modules::judge_replay(property, index, run, trace);
   if (!run.unfulfilled.contains(index)) return Verdict::kHolds;
   return ran_to_its_end ? Verdict::kViolated : Verdict::kUnknown;
 }
@@ -216,7 +216,7 @@ VerbResult replay_plain(const Experiment& experiment, const world::Trace& trace)
     const std::string name(properties[index].name);
     const Verdict verdict = judge_run(properties[index], index, *run, trace, ran_to_its_end);
     shows_its_violation = shows_its_violation || (verdict == Verdict::kViolated && name == trace.violation);
-    if (is_wanted(experiment, name)) result.verdicts.push_back({name, verdict, result.seconds, ""});
+    if (modules::is_wanted(experiment, name)) result.verdicts.push_back({name, verdict, result.seconds, ""});
   }
   if (fault.empty() && !shows_its_violation)
     fault = "the recorded violation of " + trace.violation + " does not happen";
@@ -225,4 +225,4 @@ VerbResult replay_plain(const Experiment& experiment, const world::Trace& trace)
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

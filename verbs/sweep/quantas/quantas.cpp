@@ -15,7 +15,7 @@
 #include "verbs/sweep/quantas/quantas_run.hpp"
 #include "verbs/sweep/quantas/quantas_varied.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -132,10 +132,10 @@ std::string without_peer(const std::string& type) {
 std::vector<std::string> safety_of(Experiment experiment) {
   const ProtocolEntry& protocol = find_protocol(experiment);
   protocol.validate(experiment);  // leaves the properties that this instance promises
-  const ProtocolFacts& facts = loaded_module(experiment.protocol).table->facts;
+  const ProtocolFacts& facts = modules::loaded_module(experiment.protocol).table->facts;
   std::vector<std::string> names;
   for (const PropertyInfo& property : protocol.properties.first(facts.first_invariant))
-    if (property.kind == PropertyKind::kAlways && is_wanted(experiment, property.name))
+    if (property.kind == PropertyKind::kAlways && modules::is_wanted(experiment, property.name))
       names.emplace_back(property.name);
   return names;
 }
@@ -223,9 +223,9 @@ std::string their_place(std::string_view place) {
 
 Experiment checked(json converted, const Place& place) {
   try {
-    const Experiment experiment = parse_experiment(converted, place.file());
+    const Experiment experiment = experiment::parse_experiment(converted, place.file());
     if (!converted.contains("properties")) converted["properties"] = safety_of(experiment);
-    Experiment asked = parse_experiment(std::move(converted), place.file());
+    Experiment asked = experiment::parse_experiment(std::move(converted), place.file());
     find_protocol(asked).validate(asked);
     asked.only_measures = true;
     return asked;
@@ -265,4 +265,4 @@ std::vector<SweepPoint> read_quantas(const json& document, const std::filesystem
   return points;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

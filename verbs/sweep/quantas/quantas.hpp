@@ -13,7 +13,7 @@
 #include "modules/plugin.hpp"
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // The one path that such a document sweeps: the name of the log file, or the number of the experiment.
 inline constexpr std::string_view kQuantasPath = "logFile";
@@ -31,10 +31,10 @@ std::vector<SweepPoint> read_quantas(const nlohmann::json& document, const std::
 // all.
 void add_quantas_metrics(const std::vector<SweepPoint>& points, VerbResult& result);
 
-struct QuantasReader : Plugin {
+struct QuantasReader : modules::Plugin {
   static constexpr const char* kName = "quantas";
   decltype(&read_quantas) read = read_quantas;
   decltype(&add_quantas_metrics) add_metrics = add_quantas_metrics;
 };
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

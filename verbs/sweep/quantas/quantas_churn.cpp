@@ -6,7 +6,7 @@
 
 #include "verbs/sweep/quantas/quantas_values.hpp"
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 namespace {
 
@@ -49,4 +49,4 @@ void read_membership(const Place& parameters, std::uint64_t peers, nlohmann::jso
   }
 }
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

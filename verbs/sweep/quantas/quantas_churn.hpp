@@ -5,9 +5,9 @@
 
 #include "experiment/document.hpp"
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 // Adds `joins` and `faults/crashes` to the converted experiment. Throws InputError.
 void read_membership(const Place& parameters, std::uint64_t peers, nlohmann::json& document);
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

@@ -6,7 +6,7 @@
 
 #include "verbs/sweep/quantas/quantas_values.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -113,4 +113,4 @@ json quantas_ledger_metrics(const json& metrics) {
           {"dagTotalForkPoints", metrics.at("forks")}};
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -8,7 +8,7 @@
 
 #include "experiment/document.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // Types of peers are told without "Peer", in lower case.
 bool is_quantas_ledger(std::string_view peer_type);
@@ -20,4 +20,4 @@ void read_quantas_ledger(std::string_view peer_type, const Place* parameters, st
 // Their metrics of such a point; null where it is none.
 nlohmann::json quantas_ledger_metrics(const nlohmann::json& metrics);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

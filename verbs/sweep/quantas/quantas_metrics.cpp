@@ -8,7 +8,7 @@
 #include "verbs/sweep/run_sweep.hpp"
 #include "verbs/sweep/tables.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -60,4 +60,4 @@ void add_quantas_metrics(const std::vector<SweepPoint>& points, VerbResult& resu
   result.tables.push_back(to_json(table));
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

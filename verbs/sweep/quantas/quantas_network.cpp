@@ -7,7 +7,7 @@
 #include "net/sim/options.hpp"
 #include "protocols/core/random.hpp"
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 using nlohmann::json;
 
@@ -128,4 +128,4 @@ json read_quantas_topology(const Place& place, std::uint64_t peers, bool is_over
   return {{"type", type == 6 ? "grid" : "torus"}, {"rows", rows}, {"columns", columns}};
 }
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

@@ -6,7 +6,7 @@
 
 #include "verbs/sweep/quantas/quantas_values.hpp"
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 // A delay in rounds, at least 1.
 std::uint64_t delay_or(const Place& place, std::string_view member, std::uint64_t otherwise);
@@ -16,4 +16,4 @@ nlohmann::json read_distribution(const Place& place, Notes& notes);
 // Peers that are an overlay choose their own links, so the types `chord` and `kademlia` do not restrict them.
 nlohmann::json read_quantas_topology(const Place& place, std::uint64_t peers, bool is_overlay, Notes& notes);
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

@@ -7,7 +7,7 @@
 #include "verbs/sweep/quantas/quantas_churn.hpp"
 #include "verbs/sweep/quantas/quantas_values.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 namespace {
 
@@ -121,4 +121,4 @@ void add_link_or_overlay_metrics(const json& metrics, json& quantas) {
   }
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -9,7 +9,7 @@
 
 #include "experiment/document.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // The names that read_link_or_overlay knows, for messages.
 inline constexpr std::string_view kLinkAndOverlayPeers =
@@ -31,4 +31,4 @@ bool read_link_or_overlay(std::string_view type, const Place& topology, const Pl
 // Puts the metrics that these peers log into `quantas`, from those of a point; nothing for other protocols.
 void add_link_or_overlay_metrics(const nlohmann::json& metrics, nlohmann::json& quantas);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

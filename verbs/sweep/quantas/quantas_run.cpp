@@ -4,7 +4,7 @@
 #include <array>
 #include <fmt/format.h>
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 namespace {
 
@@ -104,7 +104,7 @@ std::uint64_t round_limit(const RunSettings& settings, std::uint64_t slowest) {
   return std::max<std::uint64_t>(1, settings.milliseconds / kRoundMilliseconds);
 }
 
-RunLength plan_deployment(const RunSettings& settings, nlohmann::json& document) {
+experiment::RunLength plan_deployment(const RunSettings& settings, nlohmann::json& document) {
   constexpr std::uint64_t kMaxUngrouped = 32;
   constexpr std::uint64_t kDefaultGroups = 10;
   constexpr std::uint64_t kRoundsPerLookup = 50;
@@ -122,4 +122,4 @@ RunLength plan_deployment(const RunSettings& settings, nlohmann::json& document)
   return {static_cast<double>(milliseconds) / 1000, settings.lookups * peers};
 }
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

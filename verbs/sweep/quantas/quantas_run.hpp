@@ -7,7 +7,7 @@
 #include "experiment/run_length.hpp"
 #include "verbs/sweep/quantas/quantas_values.hpp"
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 // A test ends at the first of its limits; 0 stands for none.
 struct RunSettings {
@@ -27,6 +27,6 @@ RunSettings read_run_settings(const Place& root, const Place& experiment, bool c
 std::uint64_t round_limit(const RunSettings& settings, std::uint64_t slowest);
 
 // Adds `deploy` to a converted experiment and returns when each of its runs over sockets ends.
-RunLength plan_deployment(const RunSettings& settings, nlohmann::json& document);
+experiment::RunLength plan_deployment(const RunSettings& settings, nlohmann::json& document);
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

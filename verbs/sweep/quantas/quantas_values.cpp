@@ -4,7 +4,7 @@
 #include <cctype>
 #include <fmt/format.h>
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 namespace {
 
@@ -50,4 +50,4 @@ void note_unread(std::string_view reader, const Place& payload, Notes& notes) {
   }
 }
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

@@ -9,7 +9,7 @@
 
 #include "experiment/document.hpp"
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 inline constexpr std::uint64_t kMostPeers = 1'000'000;
 inline constexpr std::uint64_t kMostTicks = 1'000'000'000;
@@ -35,4 +35,4 @@ double chance_or_none(const Place& place, std::string_view member);
 
 std::string lower(std::string text);
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 namespace {
 
@@ -58,4 +58,4 @@ void add_varied_parameters(const nlohmann::json& experiments, std::vector<SweepP
   }
 }
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

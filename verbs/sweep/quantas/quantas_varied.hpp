@@ -5,9 +5,9 @@
 
 #include "verbs/sweep/sweep.hpp"
 
-namespace parley::cli::quantas {
+namespace parley::verbs::quantas {
 
 // Sets `with` of each point to the values that differ between `experiments`; null where an experiment has none.
 void add_varied_parameters(const nlohmann::json& experiments, std::vector<SweepPoint>& points);
 
-}  // namespace parley::cli::quantas
+}  // namespace parley::verbs::quantas

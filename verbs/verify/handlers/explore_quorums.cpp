@@ -11,7 +11,7 @@
 #include "experiment/scope.hpp"
 #include "verbs/verify/handlers/real_runs.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // For the derivation, as in `verify`.
@@ -35,8 +35,9 @@ class QuorumExplorer {
     for (const PropertyInfo& property : find_protocol(experiment).properties)
       if (property.name != derive::kAllFollowed &&
           (experiment.properties.empty() || std::ranges::count(experiment.properties, property.name) > 0))
-        result.verdicts.push_back(unknown_verdict(std::string(property.name), VerdictReason::kNotChecked,
-                                                  "a search by quorums checks only the monitor's @always properties"));
+        result.verdicts.push_back(
+            experiment::unknown_verdict(std::string(property.name), experiment::VerdictReason::kNotChecked,
+                                        "a search by quorums checks only the monitor's @always properties"));
   }
 
   // Throws NotDerivable.
@@ -69,7 +70,7 @@ class QuorumExplorer {
     for (std::int64_t fewer = faulty_; is_exhausted && covers_fewer && !is_named && fewer-- > 0;)
       covers_fewer = search(instances_with(fewer, false), specs, most);
     if (is_exhausted && doubt_.empty() && result_.traces.empty()) try_on_code();
-    add_scope(scope(is_exhausted, covers_fewer, is_named), result_);
+    experiment::add_scope(scope(is_exhausted, covers_fewer, is_named), result_);
     judge(is_exhausted, covers_fewer);
   }
 
@@ -145,14 +146,14 @@ class QuorumExplorer {
       if (std::ranges::count(wanted_, property.name) == 0 || is_violated(result_, property.name)) continue;
       PropertyVerdict& verdict = verdict_on(std::string(property.name), result_);
       if (!result_.traces.empty() || (doubt_.empty() && !is_exhausted)) {
-        verdict = unknown_verdict(verdict.property, VerdictReason::kCutShort,
-                                  "the search ended before all states were visited");
+        verdict = experiment::unknown_verdict(verdict.property, experiment::VerdictReason::kCutShort,
+                                              "the search ended before all states were visited");
       } else if (!doubt_.empty()) {
         verdict = {verdict.property, Verdict::kUnknown, 0, doubt_};
       } else {
         verdict = {verdict.property, Verdict::kHolds, 0, "exhausted, with a quorum as one step"};
         verdict.strength = covers_fewer && !made_.process.leaves_bounds ? Strength::kExhaustive : Strength::kBounded;
-        require_evidence(property, has_outputs_, verdict);
+        experiment::require_evidence(property, has_outputs_, verdict);
       }
     }
     for (PropertyVerdict& verdict : result_.verdicts)
@@ -190,7 +191,7 @@ class QuorumExplorer {
   derive::Steps steps_;
   const Experiment& experiment_;
   const VerbOptions& verb_;
-  StopRelay relay_;
+  experiment::StopRelay relay_;
   VerbResult& result_;
   VerifyOptions options_;
   VerbOptions brief_;
@@ -212,7 +213,7 @@ VerbResult explore_quorums(derive::Handlers& handlers, const Experiment& experim
     QuorumExplorer(handlers, experiment, verb, result).run();
   } catch (const derive::NotDerivable& obstacle) {
     for (PropertyVerdict& verdict : result.verdicts) verdict.note = obstacle.what();
-    add_scope({{}, {}, {{"engine", "no automaton of the handlers covers this instance"}}}, result);
+    experiment::add_scope({{}, {}, {{"engine", "no automaton of the handlers covers this instance"}}}, result);
   }
   result.facts["search"] = "quorums";
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
@@ -220,4 +221,4 @@ VerbResult explore_quorums(derive::Handlers& handlers, const Experiment& experim
   return result;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -5,9 +5,9 @@
 #include "checker/derive/handlers.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // What it cannot decide is unknown. REQUIRES: the experiment has no faults but its faulty servers, and no timing.
 VerbResult explore_quorums(derive::Handlers& handlers, const Experiment& experiment, const VerbOptions& verb);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -13,7 +13,7 @@
 #include "verbs/core/hosted.hpp"
 #include "verbs/verify/handlers/real_runs.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 // Enough for what the automaton finds and a scenario misses, such as a vote that counts twice.
@@ -166,8 +166,9 @@ class HandlerProver {
     } catch (const derive::NotDerivable& obstacle) {
       if (proof_.derivation) return try_proofs_on_code();
       for (PropertyVerdict& verdict : result_.verdicts)
-        verdict = unknown_verdict(verdict.property, VerdictReason::kNotChecked, obstacle.what());
-      return add_scope({{}, {}, {{"engine", "no automaton could be derived from the handlers"}}}, result_);
+        verdict =
+            experiment::unknown_verdict(verdict.property, experiment::VerdictReason::kNotChecked, obstacle.what());
+      return experiment::add_scope({{}, {}, {{"engine", "no automaton could be derived from the handlers"}}}, result_);
     }
     try_proofs_on_code();
   }
@@ -201,7 +202,7 @@ class HandlerProver {
       const bool is_of_monitor =
           std::ranges::count(made.vocabulary.properties, verdict.property, &derive::PropertyOfMonitor::name) > 0;
       if (const auto gap = made.gaps.find(verdict.property); gap != made.gaps.end() || !is_of_monitor) {
-        verdict.reason = VerdictReason::kNotChecked;
+        verdict.reason = experiment::VerdictReason::kNotChecked;
         verdict.note = is_of_monitor ? gap->second : "an invariant of states is not proved; state it in the monitor";
       } else {
         specs.push_back(verdict.property);
@@ -217,7 +218,7 @@ class HandlerProver {
     result_.metrics["rules"] = static_cast<double>(made.rules.rules.size());
     result_.metrics.erase("local_states");
     if (made.histories) result_.metrics["local_states"] = static_cast<double>(made.histories->graph.nodes.size());
-    add_scope(scope_of_proof(made, experiment_), result_);
+    experiment::add_scope(scope_of_proof(made, experiment_), result_);
   }
 
   bool is_real(const std::string& spec, const derive::ModelRun& run) {
@@ -285,7 +286,7 @@ class HandlerProver {
     PropertyVerdict& verdict = verdict_on(spec.spec, result_);
     verdict.seconds = spec.seconds;
     if (verdict.verdict == Verdict::kViolated) return;
-    verdict.reason = VerdictReason::kNone;
+    verdict.reason = experiment::VerdictReason::kNone;
     if (spec.verdict == Verdict::kHolds && obstacle_.empty()) {
       verdict.verdict = Verdict::kHolds;
       verdict.strength = Strength::kProved;
@@ -338,7 +339,7 @@ class HandlerProver {
   void withdraw_proofs(const std::string& why) {
     for (PropertyVerdict& verdict : result_.verdicts)
       if (verdict.verdict == Verdict::kHolds)
-        verdict = unknown_verdict(verdict.property, VerdictReason::kNotChecked, why);
+        verdict = experiment::unknown_verdict(verdict.property, experiment::VerdictReason::kNotChecked, why);
   }
 
   derive::Steps steps_;
@@ -365,4 +366,4 @@ HandlerProof prove_handlers(derive::Handlers& handlers, const Experiment& experi
   return proof;
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

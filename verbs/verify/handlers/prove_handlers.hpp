@@ -8,7 +8,7 @@
 #include "checker/smt/verify.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // As --engine: the condensed automaton, however few states a process has.
 inline constexpr std::string_view kByQuorums = "quorums";
@@ -23,4 +23,4 @@ struct HandlerProof {
 HandlerProof prove_handlers(derive::Handlers& handlers, const Experiment& experiment, const VerifyOptions& options,
                             const VerbOptions& verb);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

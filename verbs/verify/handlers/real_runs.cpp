@@ -9,12 +9,12 @@
 #include "verbs/core/hosted.hpp"
 #include "verbs/test/engines.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 namespace {
 
 std::optional<VerbResult> as_finding(VerbResult result, const Size& size) {
   std::erase_if(result.traces,
-                [](const KeptTrace& kept) { return !kept.counterexample || kept.trace.violation.empty(); });
+                [](const experiment::KeptTrace& kept) { return !kept.counterexample || kept.trace.violation.empty(); });
   if (result.traces.empty()) return std::nullopt;
   result.metrics = {{"n", static_cast<double>(size.n)}, {"t", static_cast<double>(size.t)}};
   return result;
@@ -33,7 +33,7 @@ nlohmann::json RealRuns::document_at(const Size& size) const {
 }
 
 std::optional<Experiment> RealRuns::instance_of(nlohmann::json document) const try {
-  Experiment instance = parse_experiment(std::move(document), experiment_.file);
+  Experiment instance = experiment::parse_experiment(std::move(document), experiment_.file);
   find_protocol(instance).validate(instance);
   return instance;
 } catch (const InputError&) {
@@ -52,7 +52,7 @@ std::optional<VerbResult> RealRuns::play(const std::string& property, const deri
   if (!finding) return std::nullopt;
   if (const HostedProtocol* hosted = hosted_protocol()) hosted->confirm(*finding);
   finding->files.clear();
-  add_scenario(KeptTrace(finding->traces.front()), *finding);
+  add_scenario(experiment::KeptTrace(finding->traces.front()), *finding);
   if (finding->files.empty()) finding->files.push_back({"verify.scenario", text});
   return finding;
 } catch (const InputError&) {  // the protocol may refuse this size
@@ -88,7 +88,7 @@ PropertyVerdict& verdict_on(const std::string& property, VerbResult& result) {
 }
 
 bool convict(VerbResult finding, VerbResult& result) {
-  KeptTrace& kept = finding.traces.front();
+  experiment::KeptTrace& kept = finding.traces.front();
   const std::string property = kept.trace.violation;
   if (is_violated(result, property)) return false;
   const std::string stem = fmt::format("{}-{}-counterexample", result.verb, property);
@@ -97,7 +97,7 @@ bool convict(VerbResult finding, VerbResult& result) {
   verdict = {property, Verdict::kViolated, verdict.seconds,
              fmt::format("by a run of the code at n = {}, t = {}", finding.metrics.at("n"), finding.metrics.at("t"))};
   result.traces.push_back(std::move(kept));
-  for (KeptFile& file : finding.files)
+  for (experiment::KeptFile& file : finding.files)
     if (file.name.ends_with(".scenario")) result.files.push_back({stem + ".scenario", std::move(file.text)});
   return true;
 }
@@ -114,4 +114,4 @@ std::string obstacle_in(const derive::Derivation& made, const std::optional<deri
   return fmt::format("{}:{}: {}", (*stuck)->place.file, (*stuck)->place.line, (*stuck)->problem);
 }
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

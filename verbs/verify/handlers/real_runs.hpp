@@ -7,7 +7,7 @@
 #include "checker/smt/verify.hpp"
 #include "verbs/core/protocol_entry.hpp"
 
-namespace parley::cli {
+namespace parley::verbs {
 
 // A scenario of more processes would have tens of thousands of lines.
 inline constexpr std::int64_t kLargestRun = 150;
@@ -52,4 +52,4 @@ bool convict(VerbResult finding, VerbResult& result);
 // The line at which a process of the run gets stuck, and why. Without a run, the first at which one might.
 std::string obstacle_in(const derive::Derivation& made, const std::optional<derive::ModelRun>& run);
 
-}  // namespace parley::cli
+}  // namespace parley::verbs

@@ -9,15 +9,15 @@
 namespace parley::hyperedge_transfer {
 namespace {
 
-using cli::ProtocolEntry;
+using ProtocolEntry;
 
-cli::VerbResult run(cli::Verb verb, const std::vector<std::string>& settings) {
+VerbResult run(cli::Verb verb, const std::vector<std::string>& settings) {
   return cli::carry_out(verb, "hyperedge_transfer.json", settings)[0];
 }
 
-void expect_safe(const cli::VerbResult& result) {
+void expect_safe(const VerbResult& result) {
   for (const char* property : {"conservation", "no_honest_loss", "receipt"})
-    EXPECT_EQ(cli::verdict_on(result, property), Verdict::kHolds) << property;
+    EXPECT_EQ(verbs::verdict_on(result, property), Verdict::kHolds) << property;
 }
 
 std::string byzantine(int process, const std::string& strategy) {
@@ -31,16 +31,16 @@ TEST(HyperedgeTransfer, NoSingleByzantinePartyTakesAnything) {
 
 TEST(HyperedgeTransfer, PaysAsFarAsTheIntermediaryCanFund) {
   for (const int deposit : {10, 4}) {
-    const cli::VerbResult result =
+    const VerbResult result =
         run(&ProtocolEntry::simulate, {"faults={}", "runs=20", "parameters/second_deposit=" + std::to_string(deposit)});
     expect_safe(result);
-    EXPECT_EQ(cli::verdict_on(result, "settlement"), Verdict::kHolds);
+    EXPECT_EQ(verbs::verdict_on(result, "settlement"), Verdict::kHolds);
     EXPECT_EQ(result.metrics.at("payments"), deposit == 10 ? 3 : 2);
   }
 }
 
 TEST(HyperedgeTransfer, AReceiptShownOnlyToTheChainStillPaysTheIntermediary) {
-  const cli::VerbResult result = run(&ProtocolEntry::simulate, {"runs=20"});
+  const VerbResult result = run(&ProtocolEntry::simulate, {"runs=20"});
   expect_safe(result);
   EXPECT_EQ(result.metrics.at("payments"), 1);
   EXPECT_EQ(result.metrics.at("locked"), 0);
@@ -49,16 +49,16 @@ TEST(HyperedgeTransfer, AReceiptShownOnlyToTheChainStillPaysTheIntermediary) {
 TEST(HyperedgeTransfer, AnOldRootWinsOnlyIfTheWindowIsTooShortToAnswer) {
   const std::string old_root = byzantine(0, R"({"type": "protocol", "attack": "old_root"})");
   expect_safe(run(&ProtocolEntry::simulate, {old_root, "runs=20"}));
-  const cli::VerbResult hasty = run(&ProtocolEntry::simulate, {old_root, "runs=20", "parameters/window_ticks=1"});
-  EXPECT_EQ(cli::verdict_on(hasty, "no_honest_loss"), Verdict::kViolated);
+  const VerbResult hasty = run(&ProtocolEntry::simulate, {old_root, "runs=20", "parameters/window_ticks=1"});
+  EXPECT_EQ(verbs::verdict_on(hasty, "no_honest_loss"), Verdict::kViolated);
 }
 
 TEST(HyperedgeTransfer, ACampaignFindsNoLoss) {
-  const cli::Experiment experiment =
-      cli::read_sweep(source_dir() + "/examples/hyperedge_transfer.json", {}).front().experiment;
-  cli::VerbOptions options;
+  const Experiment experiment =
+      verbs::read_sweep(source_dir() + "/examples/hyperedge_transfer.json", {}).front().experiment;
+  VerbOptions options;
   options.runs = 2000;
-  expect_safe(cli::find_protocol(experiment).attack(experiment, options));
+  expect_safe(verbs::find_protocol(experiment).attack(experiment, options));
 }
 
 // The hyperedges of three parties settle on these roots, and the correct party holds these receipts.

@@ -57,7 +57,8 @@ TEST(StorageAudit, ALiarConvictsNobodyInAnySchedule) {
     // With a Byzantine owner no audit ends. A property is set aside only if the whole search left it unbroken.
     const bool owner_lies = std::string(process) == "3";
     for (const char* property : {"integrity", "containment", "soundness", "accuracy"})
-      EXPECT_TRUE(owner_lies ? is_set_aside(result, property) : verdict_on(result, property) == Verdict::kHolds)
+      EXPECT_TRUE(owner_lies ? experiment::is_set_aside(result, property)
+                             : verdict_on(result, property) == Verdict::kHolds)
           << property << " with liar " << process;
   }
 }

@@ -56,7 +56,7 @@ struct Checked {
 
 Checked check_runs(const Config& config, std::uint64_t runs) {
   const std::string name = config.byzantine ? "ben_or_byzantine" : "ben_or";
-  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/" + name + ".ta");
+  const ThresholdAutomaton model = verbs::read_model_file(source_dir() + "/models/" + name + ".ta");
   ProcessSet correct = ProcessSet::first(config.n);
   correct.erase(ProcessId{config.n - 1});
   Checked checked;

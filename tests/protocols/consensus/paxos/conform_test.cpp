@@ -19,7 +19,7 @@ struct Checked {
 };
 
 Checked check_runs(Config config, std::uint64_t runs) {
-  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/paxos.ta");
+  const ThresholdAutomaton model = verbs::read_model_file(source_dir() + "/models/paxos.ta");
   Checked checked;
   for (std::uint64_t seed = 0; seed < runs; ++seed) {
     parley::testing::RandomRun<Protocol> run(config, seed);

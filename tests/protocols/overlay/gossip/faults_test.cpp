@@ -52,7 +52,7 @@ TEST(GossipCampaign, FindsWhoTrustsAnySigner) {
 }
 
 TEST(GossipConforms, RandomRunsAreRunsOfTheModel) {
-  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/gossip.ta");
+  const ThresholdAutomaton model = verbs::read_model_file(source_dir() + "/models/gossip.ta");
   for (const bool pull : {false, true}) {
     std::size_t moves = 0;
     for (std::uint64_t seed = 0; seed < 100; ++seed) {
@@ -71,7 +71,7 @@ TEST(GossipConforms, RandomRunsAreRunsOfTheModel) {
 
 // A rumour that somebody else has signed is none that anybody knew.
 TEST(GossipConforms, NotAForgedRumour) {
-  const ThresholdAutomaton model = cli::read_model_file(source_dir() + "/models/gossip.ta");
+  const ThresholdAutomaton model = verbs::read_model_file(source_dir() + "/models/gossip.ta");
   const Config config{.n = 4};
   ProcessSet correct = ProcessSet::first(4);
   correct.erase(ProcessId{3});
