@@ -1,6 +1,7 @@
 // A fault campaign: many seeded runs, in parallel; the first violation, by number of run, is shrunk and left as a trace
 // that replays. The result is a function of the options and the instance alone, whatever the number of threads, unless
-// `max_seconds` cuts it short.
+// `max_seconds` cuts it short. search/ makes the runs from the faults of moves/ and the steps of model/, archive/ picks
+// the states to continue from, monitors/ judges progress, and shrink/ makes the trace.
 #pragma once
 
 #include "checker/campaign/model/instance.hpp"

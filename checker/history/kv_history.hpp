@@ -1,4 +1,7 @@
-// Recorded operations on a key-value store, independent of the file format. A register is a store with one key.
+// Recorded operations on a key-value store, independent of the file format. A register is a store with one key. The
+// folder decides whether such a history is linearizable. kv_check.hpp checks each key alone, by which write each read
+// can have seen (reads_from.hpp) or by a depth-first search for an order (key_search.hpp). violation.hpp reduces a
+// failing key to a counterexample.
 #pragma once
 
 #include <cstddef>

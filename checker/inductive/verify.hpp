@@ -1,4 +1,6 @@
-// Decides the invariants, theorems, traces and temporal properties of a first-order model.
+// Decides the invariants, theorems, traces and temporal properties of a first-order model. Invariants are proved by
+// induction (induction.hpp), with queries to Z3 (solver.hpp, encoding.hpp). Violations come from random runs and
+// bounded model checking. infer.hpp searches for the lemmas that a proof lacks, and liveness/ has the temporal proofs.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,7 @@
 // What a person means by a run: steps that name messages by link, kind and fields (docs/scenarios.md). A scenario holds
-// no encoded state, so it outlives changes to the protocol.
+// no encoded state, so it outlives changes to the protocol. parser.cpp reads the text, player.hpp matches each step to
+// a move within the fault model, and runner.hpp checks the expectations and adds a healthy phase. writer.hpp turns a
+// counterexample into a scenario.
 #pragma once
 
 #include <optional>

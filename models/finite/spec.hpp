@@ -1,5 +1,7 @@
 // A finite TLA+ or Quint specification, as a graph of a few operators. The readers expand all definitions but the
-// recursive ones, and give every binder a symbol of its own.
+// recursive ones, and give every binder a symbol of its own. They start from the syntax trees of SANY and Quint
+// (readers.hpp), and make nodes through builder.hpp, which reduces both languages to these operators. values.hpp has
+// the values, and problem.hpp says what is to be checked.
 #pragma once
 
 #include <algorithm>

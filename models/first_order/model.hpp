@@ -1,4 +1,6 @@
 // A first-order transition system and its claims, with names resolved, sorts checked and definitions expanded.
+// reader.hpp makes one from .pyv text, through lexer.hpp, parser.hpp and resolver.hpp. The folder also runs a model
+// without a solver: evaluator.hpp checks steps on finite states (run.hpp), and simulator.hpp makes random runs.
 #pragma once
 
 #include <map>

@@ -1,5 +1,7 @@
-// One running copy of the user's program, in a process group of its own. Nothing here blocks on the program, and what
-// it prints takes bounded memory and disk space.
+// Runs nodes that are other programs and exchange Maelstrom's JSON messages (message.hpp). This header is one running
+// copy of the user's program, in a process group of its own. Nothing here blocks on the program, and what it prints
+// takes bounded memory and disk space. node_pool.hpp reuses such processes for deterministic steps, services.hpp has
+// the services that nodes may call, and mutation.hpp alters a Byzantine node's messages.
 #pragma once
 
 #include <array>

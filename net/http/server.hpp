@@ -1,5 +1,7 @@
 // The HTTP/1.1 server behind the gateway, the metrics of a node and the explorer's pages. Memory is bounded by the
-// number of connections and the size of a request.
+// number of connections and the size of a request. listener.hpp accepts the connections, request_reader.hpp parses each
+// request with Beast as its bytes arrive, and access.hpp decides who may ask. http_server.hpp is the short form for
+// handlers that answer at once.
 //
 // Thread safety: none; construct, call and destroy on the io_context's thread.
 #pragma once

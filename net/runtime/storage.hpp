@@ -1,5 +1,6 @@
 // Where a node keeps what it persists (docs/embedding.md). The node releases nothing that depends on a write until the
-// storage has reported it durable.
+// storage has reported it durable. With transport.hpp, this is what a program implements to put a node on its own disk
+// and network. memory.cpp has versions of both that need no operating system.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,7 @@
 // What Parley and `parley-tracer --cluster` say to each other. Both are of one build, so nothing here is versioned.
+// serve.hpp takes the orders for one run, and cluster.hpp carries them out in the namespaces of sandbox.hpp: in virtual
+// time, with one traced program running at a time (virtual_cluster.cpp), or in real time on the kernel's own TCP
+// (real_cluster.cpp).
 #pragma once
 
 #include <cstdint>

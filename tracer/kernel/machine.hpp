@@ -1,5 +1,7 @@
 // One life of an unchanged program, with all its threads and child processes. One thread runs at a time, and time
-// passes only while all wait. So the output depends on the seed, the inputs and their times alone.
+// passes only while all wait. So the output depends on the seed, the inputs and their times alone. events.cpp follows a
+// thread with ptrace, calls.cpp hands each trapped system call to the part that routes.cpp names, and scheduler.hpp
+// says whose turn it is.
 #pragma once
 
 #include <map>

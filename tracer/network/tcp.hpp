@@ -1,5 +1,6 @@
 // TCP over IPv4 in virtual time. A program's socket is a Unix stream socket whose other end, the relay, is ours. So the
 // kernel still does reads, writes, epoll, dup, fork and close, and this class addresses, errors and when bytes arrive.
+// links.hpp has the faults and delays between hosts, and retransmission.cpp resends what a link does not carry.
 #pragma once
 
 #include <deque>

@@ -1,4 +1,4 @@
-// Offers a server's reads and writes to the routine of ../shortcuts.hpp, which is the entry point of its vDSO.
+// Offers a server's reads and writes to the routine of tracer/x86/shortcuts.hpp, which is the entry point of its vDSO.
 #undef _FORTIFY_SOURCE  // which defines these functions inline
 #include <cerrno>
 #include <dlfcn.h>

@@ -1,4 +1,6 @@
-// A stopped thread of the node: its registers, memory and files, and what it waits for.
+// The tracer's hold on real processes. launch.hpp starts the first one, traced and under a seccomp filter. This header
+// is a stopped thread of the node: its registers, memory and files, and what it waits for. transfers.cpp continues a
+// blocking read or write that was interrupted so that other threads could run.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,6 @@
-// Time and randomness that a program gets without a system call: from its auxiliary vector, and from instructions.
+// The parts of the tracer that depend on x86-64. This header controls the time and randomness that a program gets
+// without a system call: from its auxiliary vector, and from instructions. clock.hpp replaces the vDSO, registers.hpp
+// names the registers of a call, and breakpoints.hpp and spins.hpp stop threads that make no call.
 #pragma once
 
 #include "protocols/core/random.hpp"

@@ -1,5 +1,6 @@
-// Decides where the search continues. A cell is an abstract state of one projection, or a branch of a handler. It
-// holds the shortest known way there, and the least visited cells are continued most.
+// Decides where the search continues. A cell is an abstract state of one projection, or a branch of a handler. It holds
+// the shortest known way there, and the least visited cells are continued most. features.hpp reads numbers from the
+// states, projection.hpp abstracts them, and waypoint.hpp restores a cell's world.
 //
 // The archive changes only between generations of runs, so a campaign does not depend on its number of threads.
 #pragma once

@@ -1,5 +1,6 @@
 // Carries out single steps on a world. Moves, the healthy phase and the shrinker only choose the steps. Processes step
-// by the same Stepper as in the reference interpreter, in which every finding is replayed.
+// by the same Stepper as in the reference interpreter, in which every finding is replayed. The rest of the folder
+// describes a run: its allowed faults (fault_model.hpp), its odds (odds.hpp) and its state (snapshot.hpp).
 //
 // Not thread-safe.
 #pragma once

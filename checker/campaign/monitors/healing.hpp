@@ -1,4 +1,7 @@
-// The healthy phase of a run (healthy_network.hpp), and its verdict (liveness_rule.hpp).
+// Judges liveness by ending a run with a healthy phase, in which crashed processes restart and links have fixed delays
+// (healthy_network.hpp). Progress must come within a bound that the protocol declares (declared_bounds.hpp) or that is
+// derived for it (derived_bound.hpp). liveness_rule.hpp gives the verdict on `eventually` properties, and flapping.hpp
+// on `eventually always` ones.
 #pragma once
 
 #include <utility>

@@ -1,5 +1,7 @@
 // The faulty phase of a run, one move at a time. A move acts on a whole round or link: bugs that span views need
-// messages to share a fate, which independent draws seldom give them.
+// messages to share a fate, which independent draws seldom give them. The moves are in network_moves.cpp,
+// crash_moves.cpp, time_moves.cpp and lie_moves.cpp. forgery.hpp makes Byzantine messages, and drill.hpp plans runs
+// with a single disaster.
 #pragma once
 
 #include <vector>

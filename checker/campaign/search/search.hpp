@@ -1,4 +1,6 @@
-// The search of every campaign. It makes runs in generations, between which the archive learns.
+// The search of every campaign. It makes runs in generations, between which the archive learns. Each thread has a
+// worker (worker.hpp), whose runs start afresh or continue from the archive. Seeds name a run (route.hpp), so it can be
+// made again, and work is counted rather than timed (effort.hpp), so a seed always gets the same runs.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,6 @@
-// From a violating run to a short trace that the reference interpreter has replayed.
+// From a violating run to a short trace that the reference interpreter has replayed. shrink_core.hpp proposes smaller
+// lists of events, and run_shrinker.hpp runs each to see whether the violation remains. smaller_values.hpp shrinks the
+// values in the steps, and repeats.hpp finds where a liveness trace begins to repeat itself.
 #pragma once
 
 #include "checker/campaign/result.hpp"

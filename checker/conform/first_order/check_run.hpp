@@ -1,4 +1,6 @@
-// Executes the transitions that a refinement mapping recorded, and finds the first that the model does not allow.
+// Checks a protocol's run against a first-order model: executes the transitions that a refinement mapping recorded
+// (recorded_run.hpp), and finds the first that the model does not allow. Transitions are compiled to guards and updates
+// (executable_model.hpp), whose formulas run as nested loops (query.hpp) over sparse relations (structure.hpp).
 #pragma once
 
 #include <atomic>

@@ -1,4 +1,7 @@
-// The Handlers of a protocol in C++: runs its symbolic build (runtime.hpp) from one control along all paths.
+// The Handlers of a protocol in C++: runs its symbolic build (runtime.hpp) from one control along all paths. That build
+// is the user's source with symbolic counts and ids (values.hpp), and a handler runs once for each path (step.hpp).
+// scout.hpp learns how the code treats the integers in messages, and lockstep.hpp tests on random inputs that the
+// symbolic and the plain build are one program.
 #pragma once
 
 #include <atomic>

@@ -1,6 +1,7 @@
 // Random walks beside an exhaustive search, for safety violations that lie deeper than it gets. The walks have a
 // machine of their own, so the search's numbering, checkpoints and reductions are unaffected. Their share is counted in
-// work, not in time, and the sequence of walks depends on the seed alone.
+// work, not in time, and the sequence of walks depends on the seed alone. walker.hpp biases the walks, runner.hpp makes
+// their steps, and shorten.hpp shortens what they find.
 //
 // `eventually` properties are left out: deep runs of a correct protocol stall at its own limits, such as a last term.
 #pragma once

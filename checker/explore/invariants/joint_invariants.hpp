@@ -1,5 +1,7 @@
-// Checks the invariants that read several processes (each_pair, all_processes) on the local values of a state. Many
-// states share these values, so combinations that passed are cached.
+// Checks a protocol's invariants during a search; invariant_set.hpp says which. Those of one process are effects of its
+// steps (collapse_invariants.cpp), and signature_history.hpp keeps what it has signed. This header checks those that
+// read several processes (each_pair, all_processes) on the local values of a state. Many states share these values, so
+// combinations that passed are cached.
 #pragma once
 
 #include <atomic>

@@ -1,5 +1,7 @@
 // Searches in which the order and the time of pending events are part of the state: iterative bounding, timed runs and
-// ordered links. The collapsed search (collapse.hpp) is faster because it forgets both.
+// ordered links. The collapsed search (collapse.hpp) is faster because it forgets both. bounded_search.cpp searches
+// depth first for each bound, and full_search.cpp breadth first. Both try the moves of moves.hpp; zone.hpp bounds when
+// events can happen, and traces.hpp turns the moves into a trace.
 #pragma once
 
 #include <cstdint>

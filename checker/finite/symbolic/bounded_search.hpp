@@ -1,4 +1,6 @@
-// Bounded model checking: all runs of a specification, one more step at a time.
+// Bounded model checking: all runs of a specification, one more step at a time. encoder.hpp turns expressions into a
+// circuit, solver.hpp asks CaDiCaL about it, and interpreter.hpp confirms each run that is found on plain values.
+// verify.hpp gives the verdicts.
 //
 // A state is a term for each variable: a value whose parts depend on wires of one circuit. Each step encodes the action
 // on the terms of the step before, with new inputs for its choices, so no types or bounds need be declared. The solver

@@ -1,4 +1,6 @@
-// Reading a history in any supported format, and writing Parley's own (docs/histories.md).
+// Reads a history in any supported format, which is detected from the content, and writes Parley's own JSON lines
+// (docs/histories.md). Jepsen's EDN (edn.hpp), JSON (jepsen_json.cpp) and text logs all become lists of invocations and
+// completions (jepsen_event.hpp), which jepsen.hpp pairs into operations.
 #pragma once
 
 #include <filesystem>

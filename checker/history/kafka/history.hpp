@@ -1,4 +1,6 @@
-// Recorded operations on Kafka-style logs, and their properties (docs/histories.md).
+// Recorded operations on Kafka-style logs, and their properties (docs/histories.md). reader.cpp collects the sends,
+// polls and offsets of a history. check.cpp compares the operations on each log with all that the whole history reveals
+// of it: a message that consumers have passed is lost, while one at the end of its log may only be late.
 #pragma once
 
 #include <cstdint>

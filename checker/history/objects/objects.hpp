@@ -1,4 +1,6 @@
-// Histories of one set that only grows, or of one lock (docs/histories.md).
+// Checks histories of one set that only grows, or of one lock (docs/histories.md). reader.cpp pairs Jepsen's events
+// into operations. check.cpp judges a set by the reads that began last, and a lock by the spans in which a process
+// surely holds it: from the reply to its acquire until it first asks to release it.
 #pragma once
 
 #include <cstdint>

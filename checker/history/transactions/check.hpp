@@ -1,4 +1,7 @@
-// Decides whether transactions satisfy a consistency model (docs/transactions.md).
+// Decides whether transactions satisfy a consistency model (docs/transactions.md). observations.hpp traces each read to
+// its writer, dependencies.hpp derives the dependencies that must hold, and graph.hpp makes a graph whose cycles are
+// those that the model forbids. Where the reads leave the order of writes open, write_order.hpp searches for one that
+// closes no cycle.
 #pragma once
 
 #include <atomic>

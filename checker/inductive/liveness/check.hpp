@@ -1,4 +1,6 @@
-// Decides a temporal property of a first-order model.
+// Decides a temporal property of a first-order model. tableau.hpp turns it into formulas over one state of an extended
+// model, and goals.hpp reduces its proof by a ranking (ranking.hpp) to first-order queries. lasso_search.hpp looks in
+// small universes for a violating run that ends in a loop.
 #pragma once
 
 #include "checker/inductive/verify.hpp"

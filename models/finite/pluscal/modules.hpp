@@ -1,5 +1,7 @@
 // Modules that have a PlusCal algorithm in a comment. The algorithm is translated whenever the module is read, and the
-// result stands in for the translation that the file stores. Its lines count as those of the algorithm.
+// result stands in for the translation that the file stores. Its lines count as those of the algorithm. reader.cpp
+// parses the algorithm, macros.cpp expands its macros, labels.cpp completes its labels, names.cpp makes its names
+// unique, and translator.hpp writes the TLA+.
 #pragma once
 
 #include <map>

@@ -1,4 +1,6 @@
-// The syntax tree of a TLA+ module, by the TLA+ project's tree-sitter grammar.
+// Reads TLA+ without SANY. This header parses a module into a syntax tree, by the TLA+ project's tree-sitter grammar,
+// and syntax_error.hpp explains mistakes. resolver.hpp resolves names and instances, with the built-in modules of
+// library.hpp, and writes the tree that SANY would export, so that one reader serves both parsers.
 #pragma once
 
 #include <cstdint>
