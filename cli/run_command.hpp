@@ -1,4 +1,5 @@
-// The program as a function.
+// The command line, as a function. words.hpp prepares the words, command.cpp parses them, and dispatch.hpp takes the
+// parsed command to its exit status. errors.hpp turns an error into one line on standard error.
 #pragma once
 
 namespace parley::cli {

@@ -1,4 +1,6 @@
-// A result's scope, as the JSON member `scope` and as lines for people.
+// This folder holds what all verbs read and return: the experiment document (experiment.hpp) and the result
+// (result.hpp), whose verdicts are qualified by evidence.hpp and strength.hpp. This header tells a result's scope, as
+// the JSON member `scope` and as lines for people.
 #pragma once
 
 #include "experiment/result.hpp"

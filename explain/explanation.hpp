@@ -1,4 +1,6 @@
-// Why a trace violates a property, as data that the terminal, the JSON result and the trace viewer all show.
+// Why a trace violates a property, as data that the terminal, the JSON result and the trace viewer all show. The trace
+// is re-executed (explain/execution/), its violation or stall is described (explain/steps/) and tied to the source
+// (explain/code/), and explain/views/ renders the account.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,6 @@
 // What a protocol's module gives the program: its table, how to configure it, and optionally a refinement mapping and
-// specialised hot loops (hot_loops.hpp). Includes no engine, so that a module compiles in seconds.
+// specialised hot loops (hot_loops.hpp). Includes no engine, so that a module compiles in seconds. loaded.hpp loads
+// modules, build_cache.hpp keeps compiled ones by digest, and instance.hpp makes an instance from an experiment.
 #pragma once
 
 #include <span>

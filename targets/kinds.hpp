@@ -1,5 +1,6 @@
-// The kinds of input: how each is recognised, which target opens it, which verbs take it,
-// its starter, and the page that shows its findings.
+// The kinds of input: how each is recognised, which target opens it, which verbs take it, its starter, and the page
+// that shows its findings. Each target has a subfolder that implements targets/core/target.hpp, and load_source.hpp
+// loads the protocol that --source names.
 #pragma once
 
 #include <algorithm>

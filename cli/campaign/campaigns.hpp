@@ -1,4 +1,6 @@
 // The campaigns of one command, on any route: where they are recorded, how they resume, and how they are told.
+// folder.hpp decides what happens to earlier files, progress.hpp shows how a campaign stands, and conclusion.hpp adds
+// its findings to the verb's last lines.
 #pragma once
 
 #include "cli/campaign/folder.hpp"

@@ -1,4 +1,5 @@
 // The command line as the caller of a target: it prints what the verb tells, and then shows and stores its outcome.
+// earlier_findings.hpp looks after what an earlier run of the verb found.
 #pragma once
 
 #include "cli/campaign/campaigns.hpp"

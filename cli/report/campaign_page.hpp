@@ -1,4 +1,6 @@
-// The page of a campaign: its findings by cause, and whether it still reaches anything new.
+// This folder draws results as self-contained pages: page.hpp assembles that of a folder of results, with charts from
+// plot.hpp and run_charts.hpp. This header has the page of a campaign: its findings by cause, and whether it still
+// reaches anything new.
 #pragma once
 
 #include "cli/report/page.hpp"

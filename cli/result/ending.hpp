@@ -1,4 +1,5 @@
-// How every verb that gives verdicts ends.
+// How every verb that gives verdicts ends. explained.hpp prints the explanations of its traces before the result,
+// brief_scope.hpp shortens the scope for a terminal, and pages.hpp draws the result's pages.
 #pragma once
 
 #include "verbs/command/command.hpp"

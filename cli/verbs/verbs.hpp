@@ -1,4 +1,5 @@
-// The verbs that test nothing. Each prints, and returns its exit status; each throws InputError and EnvironmentError.
+// The verbs that test nothing: doctor, keygen, list, new and report, each in a file such as verb_doctor.cpp. Each
+// prints, and returns its exit status; each throws InputError and EnvironmentError.
 #pragma once
 
 #include "verbs/command/command.hpp"

@@ -1,4 +1,6 @@
-// The options of `up` and of the other verbs that run real processes.
+// This folder runs an experiment as real processes. local_cluster.hpp starts and kills them on loopback, life_cycle.hpp
+// leads the run through its phases, and judge.hpp replays their merged trace in the reference interpreter. This header
+// has the options of `up` and of the other verbs that run real processes.
 #pragma once
 
 #include <filesystem>

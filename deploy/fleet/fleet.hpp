@@ -1,5 +1,7 @@
 // The controller's connections to the agents of all hosts. Whatever goes wrong on a host is an EnvironmentError that
 // names it. An agent stops its nodes when its connection ends, so nothing outlives a Fleet or a killed controller.
+// inventory.hpp gives the logins, bundle.hpp installs the files, and requests.hpp travels as JSON lines over
+// channel.hpp.
 #pragma once
 
 #include <atomic>

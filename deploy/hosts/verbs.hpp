@@ -1,5 +1,7 @@
 // `up` and `load` on several hosts or over a sweep (docs/hosts.md). The controller is the program that the user
 // started. It starts an agent on each host, which runs that host's nodes for as long as the connection lasts.
+// points.hpp checks the points, controller.cpp runs each as a job (job.hpp), and journal.hpp keeps the finished ones
+// for a restart.
 #pragma once
 
 #include <atomic>

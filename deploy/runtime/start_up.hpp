@@ -1,5 +1,6 @@
 // The start of a real node, which `parley node` and a node in a user's program (parley/node.hpp) share: the guards
-// against a lost log, what the protocol is told about its folder, and the events for the operator.
+// against a lost log, what the protocol is told about its folder, and the events for the operator. first_start.hpp
+// tells a new folder from a lost one, and embedded.hpp runs a node on the user's executor.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,6 @@
-// What `--predict` fits to real runs: a simulated load whose costs come from timings of a host.
+// Predicts a cluster under load by simulating it. loaded_simulation.hpp runs the workload of `load` with costs from
+// timings of a host (costs.hpp), and cost_fit.hpp fits those that cannot be timed. This header has the model that
+// `--predict` fits to real runs.
 #pragma once
 
 #include <atomic>

@@ -1,4 +1,5 @@
-// The options of the verbs that use a replicated store.
+// This folder uses a replicated store through client processes (store_cluster.hpp). load.hpp measures it and judges its
+// answers, and member_requests.hpp changes its members. This header has the options of those verbs.
 #pragma once
 
 #include <cstdint>

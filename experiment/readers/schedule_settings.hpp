@@ -1,4 +1,6 @@
-// The keys of an experiment's explore section that select a search of checker/explore/schedules/.
+// This folder turns JSON into an experiment: experiment.cpp reads the document with one reader for each part, such as
+// network_reader.hpp, section_reader.hpp and parameters.hpp. This header has the keys of the explore section that
+// select a search of checker/explore/schedules/.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,6 @@
-// Which steps of a trace depend on which: the happened-before relation of Lamport (CACM 21, 1978).
+// This folder analyses recorded traces: value_table.hpp compares their values as trees, and repeats.hpp finds the part
+// that repeats without progress. This header tells which steps depend on which: the happened-before relation of Lamport
+// (CACM 21, 1978).
 #pragma once
 
 #include <cstddef>

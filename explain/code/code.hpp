@@ -1,4 +1,6 @@
-// Connects the steps of a trace with the protocol's source.
+// Connects the steps of a trace with the protocol's source. line_counter.hpp tells which lines each step runs, and
+// neighbours.hpp makes runs that differ a little from the counterexample. suspects.hpp ranks functions by how well they
+// tell the failing runs from the passing ones, and by the clues of clues.hpp.
 #pragma once
 
 #include "experiment/experiment.hpp"

@@ -1,4 +1,6 @@
-// Explains a violated `always` property: the outputs or the states that conflict. Each adds a section and key steps.
+// This folder writes the sections of an explanation: the faults (faults.hpp), who waits for what (waiting.hpp) and what
+// repeats (cycle.hpp). This header explains a violated `always` property by the outputs or the states that conflict.
+// Each function adds a section and key steps.
 #pragma once
 
 #include "experiment/traces/causality.hpp"

@@ -1,6 +1,7 @@
 // The frame that every result has, on the terminal, on pages, in JUnit and in the testing API: the verdict, its
 // strength, its scope and its origin. A result is the object that --json writes, and may come from a file of any
-// release.
+// release. The rest of the folder renders what goes into it: text (trace_text.hpp), diagrams (diagram.hpp) and SVG
+// charts (chart.hpp).
 #pragma once
 
 #include <string>

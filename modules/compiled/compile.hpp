@@ -1,4 +1,5 @@
-// Compiles a user's folder into a module.
+// Compiles a user's folder into a module. source_folder.hpp finds the protocol, build_options.hpp says how to compile
+// it, and diagnostics.hpp reduces a failed build to the rule that the protocol breaks.
 #pragma once
 
 #include <filesystem>

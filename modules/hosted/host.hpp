@@ -1,5 +1,6 @@
 // The one hosted program of this process, with a worker for each thread that calls it. It is process-wide because the
-// functions of a protocol's table are given no context.
+// functions of a protocol's table are given no context. table.hpp forwards them to a worker (worker.hpp), which
+// exchanges frames with a process (child.hpp) and remembers the outcomes (outcomes.hpp).
 #pragma once
 
 #include "modules/hosted/replayer.hpp"

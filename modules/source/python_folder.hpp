@@ -1,4 +1,5 @@
-// Which file of a folder is its protocol in Python. The files are only read, since importing one could run a script.
+// This folder prepares protocols in Rust, which cargo.hpp builds, and in Python. This header tells which file of a
+// folder is its protocol in Python. The files are only read, since importing one could run a script.
 #pragma once
 
 #include <filesystem>

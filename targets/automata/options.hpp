@@ -1,4 +1,5 @@
-// The target of threshold automata.
+// The target of threshold automata. verify.cpp tells each specification's verdict as soon as it is decided, and
+// verify_extras.hpp adds certificates, vacuity and the tightest resilience conditions.
 #pragma once
 
 #include "targets/core/target.hpp"

@@ -1,5 +1,6 @@
 // A target is what is tested: a protocol, nodes, servers, a model or a history. Each has one folder in targets/
-// (docs/decisions/0045-a-target-is-an-object.md).
+// (docs/decisions/0045-a-target-is-an-object.md). Its verbs return an outcome (outcome.hpp) for the caller to show, and
+// search_route.hpp connects searches to the campaign driver.
 #pragma once
 
 #include <span>

@@ -1,4 +1,5 @@
-// The target of first-order models (.pyv).
+// The target of first-order models (.pyv). This header declares its options, and first_order_run.hpp keeps a violation
+// in a file and replays it.
 #pragma once
 
 #include <atomic>

@@ -1,4 +1,6 @@
-// The target of nodes that are other programs. The names of its options are Maelstrom's, where it has them.
+// The target of nodes that are other programs. The names of its options are Maelstrom's, where it has them. verbs.cpp
+// runs them under a workload (workloads/), on the wall clock (real_time/) or, if they are deterministic, as a protocol
+// (protocol.hpp) in the common campaign.
 #pragma once
 
 #include "targets/core/target.hpp"

@@ -1,4 +1,5 @@
-// The target of recorded histories.
+// The target of recorded histories. check.hpp decides their linearizability or isolation, and anomaly_page.hpp draws
+// the anomalies of transactions.
 #pragma once
 
 #include <string>

@@ -1,4 +1,6 @@
 // The target of `export`, `test --mapping` and `conform --tla`, which map the runs of code to those of a specification.
+// events.hpp turns a run into structured events, which tlc.hpp validates against TLA+. The other way, script.hpp turns
+// a model's trace into a scenario.
 #pragma once
 
 #include "targets/foreign/options.hpp"

@@ -1,4 +1,6 @@
-// The verbs of the protocol target. Those for stores, hosts and QUANTAS are in plugins.
+// The verbs of the protocol target, which run an experiment's protocol in an engine: simulate.cpp, search.cpp (explore
+// and attack), replay.cpp, conform.cpp and up.cpp. tour.cpp runs all that apply. The verbs for stores, hosts and
+// QUANTAS are in plugins.
 #pragma once
 
 #include "deploy/fleet/options.hpp"

@@ -1,4 +1,6 @@
-// The target of clusters of unchanged TCP servers.
+// The target of clusters of unchanged TCP servers. description.hpp says how to start them, and plan.hpp lists a run's
+// faults. run.hpp sends requests under those faults and then demands recovery; campaign.hpp confirms and shrinks what
+// fails.
 #pragma once
 
 #include <set>

@@ -1,4 +1,5 @@
-// The target of finite instances of TLA+ and Quint specifications.
+// The target of finite instances of TLA+ and Quint specifications. front_ends.hpp runs the languages' own parsers,
+// loading.hpp poses the problem, check_spec.cpp searches it, and run_views.hpp shows the runs that it finds.
 #pragma once
 
 #include "targets/core/target.hpp"

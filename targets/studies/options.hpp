@@ -1,4 +1,5 @@
 // The target of the cases that studies leave. A study itself is an experiment, which the protocol target opens.
+// run_study.hpp carries out a study, or a case again.
 #pragma once
 
 #include "targets/core/target.hpp"

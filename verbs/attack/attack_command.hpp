@@ -1,4 +1,6 @@
-// The options of `attack`.
+// The options of `attack`, a campaign of seeded runs with drawn faults and schedules (attack.hpp). attack_portfolio.hpp
+// shares the effort between sampling and a systematic search, attack_shorter.hpp looks for a shorter finding, and
+// attack_summary.hpp makes the result.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,6 @@
-// The verbs, and what differs between them. Code asks for a trait, and not for the name of a verb.
+// This folder holds what all verbs share: the request (command.hpp), the way to reach the caller (listener.hpp) and the
+// last additions to a result (settle.hpp). This header lists the verbs and what differs between them. Code asks for a
+// trait, and not for the name of a verb.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,6 @@
-// The one driver of campaigns (docs/decisions/0026-one-campaign-driver.md).
+// The one driver of campaigns (docs/decisions/0026-one-campaign-driver.md). It has a route (route.hpp) make runs until
+// the budget (budget.hpp) is spent, sorts findings by cause (groups.hpp), and keeps what it learns in a journal
+// (journal.hpp), from which a campaign can resume.
 #pragma once
 
 #include <atomic>

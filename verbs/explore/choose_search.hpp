@@ -1,4 +1,6 @@
-// Which of the explorer's searches an experiment gets, and how their results are worded.
+// This folder is the verb `explore` (explore.hpp), which searches the schedules of an instance; faulty_sets.hpp varies
+// who is Byzantine, and explore_summary.hpp makes the result. This header decides which of the explorer's searches an
+// experiment gets, and how their results are worded.
 #pragma once
 
 #include "protocols/core/erased.hpp"

@@ -1,4 +1,5 @@
-// The options of the verbs that run a sweep.
+// The options of the verbs that run a sweep. sweep.hpp expands a document into one experiment for each combination of
+// values, run_sweep.hpp runs each point by itself, and repetitions.hpp merges repeated real runs.
 #pragma once
 
 #include <string>

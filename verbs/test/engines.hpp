@@ -1,4 +1,5 @@
-// A scenario as a regression test, and as the start of a campaign. Both throw InputError.
+// A scenario as a regression test, and as the start of a campaign. Both throw InputError. load.hpp pairs a scenario
+// with its instance, and stepped_world.hpp lets a test make its steps one by one.
 #pragma once
 
 #include "checker/campaign/options.hpp"

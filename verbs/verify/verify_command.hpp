@@ -1,4 +1,5 @@
-// The options of `verify`.
+// The options of `verify`. model_file.hpp reads a threshold automaton, verify_models.hpp decides its specifications,
+// and concretize.hpp has the model's protocol carry out a counterexample.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,5 @@
-// What the command line needs of runs on hosts, beside their verbs.
+// Reports of runs on hosts, which the command line reaches through this plugin. report.hpp makes the page from the
+// charts and tables of figures.hpp, and setting.hpp says what was measured on what.
 #pragma once
 
 #include "cli/report/hosts/report.hpp"

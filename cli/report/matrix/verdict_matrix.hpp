@@ -1,4 +1,5 @@
 // The verdicts on one protocol as a matrix of properties by engine, with what each engine's verdicts cover.
+// verdict_matrix.cpp builds it, and render.cpp draws it for a terminal and for a page.
 #pragma once
 
 #include <map>

@@ -1,4 +1,5 @@
 // The trace viewer: one self-contained page, made from a trace and its explanation without running the protocol.
+// viewer.cpp joins their data with viewer.html, viewer.css and the scripts, which are compiled in (viewer_assets.hpp).
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,5 @@
-// The graph of an experiment of routed payments.
+// Builds the graph of an experiment of routed payments. channel_file.hpp parses the Lightning graphs of other programs,
+// graph_edits.hpp applies the experiment's changes, and uniform_balances.hpp draws random balances.
 #pragma once
 
 #include <filesystem>

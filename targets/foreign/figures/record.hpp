@@ -1,4 +1,5 @@
-// What the clients of one run saw, and when. The run's figures, plots and history file all derive from it.
+// What the clients of one run saw, and when. The run's figures, plots and history file all derive from it. figures.hpp
+// computes Maelstrom's figures, and history_edn.hpp writes the history in Jepsen's notation.
 #pragma once
 
 #include <unordered_map>

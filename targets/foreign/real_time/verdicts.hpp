@@ -1,5 +1,6 @@
 // `attack` and `replay` for nodes that own their clocks. Such a run cannot be repeated exactly, so both rerun its seed
-// and report how often the finding recurs.
+// and report how often the finding recurs. run.hpp makes one run, in which router.hpp carries the messages and
+// nemesis.hpp draws the faults.
 #pragma once
 
 #include "support/error.hpp"

@@ -1,4 +1,5 @@
-// Campaigns on programs that use the deterministic extension, or for which the tracer does.
+// Campaigns on programs that use the deterministic extension, or for which the tracer does. clients.hpp draws the
+// requests, and pruning.hpp shrinks a run of traced nodes by running parts of it again (rehearsal.hpp).
 #pragma once
 
 #include "checker/campaign/options.hpp"

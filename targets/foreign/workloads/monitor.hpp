@@ -1,4 +1,5 @@
 // The properties of Maelstrom's workloads, as a monitor (protocols/core/property.hpp) of requests and replies.
+// client.hpp draws the requests; registers.hpp and transactions.hpp turn them into histories for the common checkers.
 #pragma once
 
 #include <map>

@@ -1,4 +1,5 @@
-// Options that make ordinary C++ tools work with --source.
+// This folder declares the protocol target's options by topic: hosts.hpp, store.hpp and testing.hpp. This header has
+// those that make ordinary C++ tools work with --source.
 #pragma once
 
 #include <optional>

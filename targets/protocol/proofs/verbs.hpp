@@ -1,4 +1,6 @@
-// The verbs that derive an automaton from handlers, beside verify_handlers.
+// The verbs that derive an automaton from handlers, beside verify_handlers. symbolic_build.hpp compiles the user's
+// folder with symbolic types, unseen_access.hpp looks for code that bypasses them, and automaton_page.hpp draws the
+// result.
 #pragma once
 
 #include "targets/core/target.hpp"

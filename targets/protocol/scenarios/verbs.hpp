@@ -1,4 +1,5 @@
-// The verbs that read scenarios: `test` and `attack --from`.
+// The verbs that read scenarios: `test` and `attack --from`. testbed.hpp offers searches and scenarios to a user's own
+// tests, by calling the protocol target.
 #pragma once
 
 #include "targets/core/target.hpp"

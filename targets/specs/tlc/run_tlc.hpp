@@ -1,4 +1,5 @@
 // `parley tlc`: the searches of explore and simulate, behind TLC's command line, output and exit statuses.
+// arguments.hpp reads the command line, and messages.hpp and notation.hpp write messages and states as TLC does.
 #pragma once
 
 #include "targets/core/target.hpp"

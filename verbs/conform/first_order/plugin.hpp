@@ -1,4 +1,6 @@
-// What the verbs on protocols need of first-order models.
+// What the verbs on protocols need of first-order models. mapped_run.hpp re-executes a run and checks each mapped step,
+// for one trace (trace_conformance.hpp) or a campaign (campaign_conformance.hpp). prove.hpp gives the model's proof as
+// one verdict.
 #pragma once
 
 #include "models/first_order/reader.hpp"

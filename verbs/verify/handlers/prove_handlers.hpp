@@ -1,5 +1,6 @@
 // Verdicts on a protocol's handlers for every n and t. The derived automaton may acquit, because it allows every run of
-// the code. Only a run that the code has executed convicts.
+// the code. Only a run that the code has executed convicts. real_runs.hpp looks for such a run, and explore_quorums.hpp
+// searches the automaton for `explore`.
 #pragma once
 
 #include <optional>
