@@ -4,11 +4,7 @@
 #include "support/document_file.hpp"
 #include "support/place.hpp"
 
-namespace parley::experiment {
-
-using support::kMostWhole;
+// Most folders use it.
+namespace parley {
 using support::Place;
-using support::read_file;
-using support::read_json_file;
-
-}  // namespace parley::experiment
+}  // namespace parley

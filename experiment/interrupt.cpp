@@ -69,7 +69,7 @@ bool was_signalled() {
   return received != 0;
 }
 
-experiment::DeadlinePause() : seconds_left_(seconds_left()) {
+DeadlinePause::DeadlinePause() : seconds_left_(seconds_left()) {
   deadline = std::chrono::steady_clock::time_point::max();
 }
 
@@ -77,7 +77,7 @@ DeadlinePause::~DeadlinePause() {
   if (seconds_left_) set_deadline(*seconds_left_);
 }
 
-experiment::StopRelay(const std::atomic<bool>& flag)
+StopRelay::StopRelay(const std::atomic<bool>& flag)
     : watcher_([&flag, source = source_](const std::stop_token& over) mutable {
         constexpr auto kPause = std::chrono::milliseconds(10);
         std::mutex mutex;
@@ -87,7 +87,7 @@ experiment::StopRelay(const std::atomic<bool>& flag)
         if (flag) source.request_stop();
       }) {}
 
-experiment::EndsAtOnce() {
+EndsAtOnce::EndsAtOnce() {
   ++at_once;
 }
 
@@ -106,7 +106,7 @@ std::optional<double> seconds_left() {
   return std::chrono::duration<double>(end - std::chrono::steady_clock::now()).count();
 }
 
-experiment::Deadline(double seconds) {
+Deadline::Deadline(double seconds) {
   if (seconds <= 0) return;
   set_deadline(seconds);
   watcher_ = std::thread([this] {

@@ -79,7 +79,7 @@ std::vector<std::string> parse_dependencies(std::string_view rule) {
   return files;
 }
 
-modules::BuildCache(const fs::path& movable) : folder_(cache_folder()), movable_(movable / "") {
+BuildCache::BuildCache(const fs::path& movable) : folder_(cache_folder()), movable_(movable / "") {
   if (!fs::exists(folder_)) {
     fs::create_directories((folder_ / "").parent_path().parent_path());
     mkdir(folder_.c_str(), S_IRWXU);

@@ -11,7 +11,7 @@
 
 namespace parley::support {
 
-support::PathLock(const std::filesystem::path& path, const std::string& refusal)
+PathLock::PathLock(const std::filesystem::path& path, const std::string& refusal)
     : descriptor_(open(path.c_str(), O_RDONLY | O_CLOEXEC)) {
   if (descriptor_ < 0 || flock(descriptor_, LOCK_EX | LOCK_NB) == 0) return;
   close(descriptor_);

@@ -81,11 +81,6 @@ bool is_cpp_source(const std::filesystem::path& source) {
                                          experiment::file_mentions(source, "parley_module"));
 }
 
-void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source) {
-  modules::offer_probe(*modules::keep_user_module(file).table,
-                       [from = source.empty() ? file : source] { return modules::probe_of_source(from); });
-}
-
 void load_user_source(const std::filesystem::path& source, const modules::BuildOptions& options) {
   if (const auto hosted = hosted_source(source))
     return verbs::keep_hosted(modules::plugin<verbs::HostedPlugin>().host(*hosted), *hosted);

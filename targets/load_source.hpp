@@ -5,9 +5,6 @@
 
 namespace parley::targets {
 
-// `source` is what the module was compiled from.
-void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source = {});
-
 bool is_cpp_source(const std::filesystem::path& source);
 
 // Builds C++, Go or Rust first.

@@ -3,7 +3,7 @@
 #   tools/lint.sh           on the files that changed since the last release
 #   tools/lint.sh --all     on all files, as for a release
 #   tools/lint.sh FILE...   on these
-# The first two leave out the files of release 0.1.0 (tools/first_release_files.txt) and tests/stored/data.
+# The first two leave out the files of release 0.1.0, moved (tools/first_release_files.txt) or not, and tests/stored/data.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 first_release=1c24d48
@@ -14,7 +14,8 @@ if (($# == 0)) || [[ $1 == --all ]]; then
   # New rules apply to unchanged files too.
   (($# == 0)) && git diff --quiet "$since" -- .clang-format .clang-tidy ruff.toml rustfmt.toml || since=$first_release
   changed=$(git diff --name-only --no-renames --diff-filter=d "$since")
-  mapfile -t files < <(grep -vxF -f tools/first_release_files.txt <<<"$changed" | grep -v '^tests/stored/data/')
+  old=$(git ls-tree -r --name-only "$first_release" | cat - tools/first_release_files.txt)
+  mapfile -t files < <(grep -vxF -f <(echo "$old") <<<"$changed" | grep -v '^tests/stored/data/')
   set -- "${files[@]}"
 fi
 mapfile -t code < <(printf '%s\n' "$@" | grep -E '\.[ch]pp$')

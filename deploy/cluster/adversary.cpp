@@ -17,7 +17,8 @@ FaultyKeys load_faulty_keys(const std::filesystem::path& folder, const ProcessSe
   return keys;
 }
 
-deploy::RealAdversary(ErasedConfig config, FaultyKeys keys) : config_(std::move(config)), keys_(std::move(keys)) {
+RealAdversary::RealAdversary(ErasedConfig config, FaultyKeys keys)
+    : config_(std::move(config)), keys_(std::move(keys)) {
   const auto example = Erased::Message::default_of(config_.table());
   signed_types_ = tcp::signed_types_within(reflect::const_ref(example));
 }

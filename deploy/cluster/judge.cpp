@@ -137,7 +137,7 @@ class RunJudge {
   }
 
   void report_limits() {
-    for (const std::string& setting : tcp::unsafe_overrides(tcp::read_cluster(run_.files.path / "cluster.json")))
+    for (const std::string& setting : unsafe_overrides(tcp::read_cluster(run_.files.path / "cluster.json")))
       result_.lines.push_back("warning: unsafe override " + setting);
     if (!run_.is_fulfilled || run_.has_load) return;
     world::Scope scope;

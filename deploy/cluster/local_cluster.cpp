@@ -30,8 +30,8 @@ support::PathLock lock_folder(const std::filesystem::path& folder) {
   return {folder, "another cluster runs in " + folder.string() + ": choose another folder with --out"};
 }
 
-deploy::LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder,
-                     std::uint64_t seed, const LocalClusterOptions& options)
+LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder,
+                           std::uint64_t seed, const LocalClusterOptions& options)
     : experiment_(experiment),
       folder_(std::move(folder)),
       lock_(lock_folder(std::filesystem::absolute(folder_).parent_path())),

@@ -10,7 +10,7 @@
 
 namespace parley::deploy::hosts {
 
-hosts::Channel(int input, int output) : input_(input), output_(output) {
+Channel::Channel(int input, int output) : input_(input), output_(output) {
   for (const int descriptor : {input, output}) fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) | O_NONBLOCK);
 }
 

@@ -99,7 +99,7 @@ std::string listening_address(const std::string& advertised) {
   return advertised;
 }
 
-hosts::ProbeListener(const tcp::Address& address, std::uint64_t token) {
+ProbeListener::ProbeListener(const tcp::Address& address, std::uint64_t token) {
   acceptor_.open(address);
   port_ = acceptor_.endpoint().port();
   acceptor_.start([token](ProbeSocket socket) {

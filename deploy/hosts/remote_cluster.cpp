@@ -37,7 +37,7 @@ std::vector<std::size_t> place_processes(const Experiment& experiment, std::uint
   return host_of;
 }
 
-hosts::RemoteCluster(Fleet& fleet, const Job& job)
+RemoteCluster::RemoteCluster(Fleet& fleet, const Job& job)
     : fleet_(fleet),
       job_(job),
       host_of_(place_processes(job.experiment(), verbs::find_protocol(job.experiment()).processes(job.experiment()),

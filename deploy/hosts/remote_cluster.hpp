@@ -43,7 +43,6 @@ class RemoteCluster : public RunningCluster {
   const FinalKills& final_kills() const override { return final_kills_; }
   std::string failure() const override;  // with its host; empty: none
   std::size_t host_of(std::uint32_t process) const { return host_of_.at(process); }
-  std::size_t client_host() const { return client_host_; }
 
   void give_cue(const std::string& cue) override;
   std::string report_of(std::uint32_t number) const override;

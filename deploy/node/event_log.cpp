@@ -36,7 +36,7 @@ std::string as_members(std::uint32_t node, std::string_view name, const ordered_
   return text.substr(1, text.size() - 2);
 }
 
-deploy::EventLog(const LogSettings& settings, std::uint32_t node)
+EventLog::EventLog(const LogSettings& settings, std::uint32_t node)
     : logger_(std::make_shared<spdlog::logger>("node", std::make_shared<spdlog::sinks::stderr_sink_mt>())),
       json_(settings.format == "json"),
       node_(node) {

@@ -49,8 +49,8 @@ void add_node_counters(const tcp::NodeMetrics& node, tcp::NodeMetrics& total) {
 std::optional<tcp::CatchUp> begin_catch_up(const tcp::Cluster& cluster, const NodeOptions& options,
                                            const NodeControls& node) {
   if (options.metrics.host.empty() || options.id >= cluster.node_count) return std::nullopt;
-  tcp::StakeQuorum quorum = tcp::stake_quorum_of(cluster);
-  if (quorum.weights.empty()) quorum = {std::vector<std::uint64_t>(cluster.node_count, 1), tcp::quorum_of(cluster)};
+  tcp::StakeQuorum quorum = stake_quorum_of(cluster);
+  if (quorum.weights.empty()) quorum = {std::vector<std::uint64_t>(cluster.node_count, 1), quorum_of(cluster)};
   const std::filesystem::path mark = options.folder / fmt::format("data-{}", options.id) / "catching-up";
   if (const tcp::LogOpening log = node.metrics().opening; log.is_empty || log.is_copy) {
     experiment::write_text(mark, "");

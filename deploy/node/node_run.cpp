@@ -128,7 +128,7 @@ tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSe
   return node;
 }
 
-deploy::NodeRun(const NodeOptions& options)
+NodeRun::NodeRun(const NodeOptions& options)
     : options_(options),
       io_(std::make_unique<boost::asio::io_context>()),
       next_poll_(*io_, [this] { poll(); }),
@@ -188,7 +188,7 @@ void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetric
   if (options_.reports_start) tally_.emplace(options_.folder, options_.id);
   serve_metrics(cluster);
   watch_.emplace(
-      cluster, options_.id, tcp::unsafe_overrides(cluster),
+      cluster, options_.id, unsafe_overrides(cluster),
       cluster::shell_line({"parley", "member", "found", std::to_string(options_.id), "--cluster",
                            absolute(options_.cluster).string(), "--out", absolute(options_.folder).string()}));
   for (const tcp::NodeEvent& event : watch_->opened(metrics_().opening)) log_.write(event);
@@ -236,10 +236,10 @@ void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
   };
   if (options_.metrics.host.empty()) return;
   const tcp::MetricsLabels labels{cluster.id, cluster.protocol, options_.id};
-  const std::string overrides = tcp::overrides_to_prometheus(tcp::unsafe_overrides(cluster).size(), labels);
+  const std::string overrides = tcp::overrides_to_prometheus(unsafe_overrides(cluster).size(), labels);
   const bool names_voters = protocol_traits(cluster.protocol).names_voters && options_.id < cluster.node_count;
-  const std::size_t quorum = names_voters ? cluster.node_count / 2 + 1 : tcp::quorum_of(cluster);
-  const tcp::StakeQuorum stake = tcp::stake_quorum_of(cluster);
+  const std::size_t quorum = names_voters ? cluster.node_count / 2 + 1 : quorum_of(cluster);
+  const tcp::StakeQuorum stake = stake_quorum_of(cluster);
   const auto respond = [=, this](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
     if (request.path == "/metrics") {
       const tcp::ClockMetrics times{std::chrono::steady_clock::now() - begin_, clocks->jumps()};

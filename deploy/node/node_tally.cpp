@@ -48,7 +48,7 @@ void read_lettered_line(const std::string& line, ClusterTally& all) try {
 
 }  // namespace
 
-deploy::TallyFile(const std::filesystem::path& folder, std::uint32_t id)
+TallyFile::TallyFile(const std::filesystem::path& folder, std::uint32_t id)
     : file_(::open(tally_path(folder, id).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)),
       counters_at_(file_.size().value_or(0)),
       end_(counters_at_ + kCountersWidth) {

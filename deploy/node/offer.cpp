@@ -63,7 +63,7 @@ Offer read_offer(const std::string& text) {
   return offer;
 }
 
-deploy::RequestArrivals(Offer offer) : offer_(std::move(offer)), rng_(Rng::stream(offer_.seed, 3)) {
+RequestArrivals::RequestArrivals(Offer offer) : offer_(std::move(offer)), rng_(Rng::stream(offer_.seed, 3)) {
   draw(0);
 }
 

@@ -6,8 +6,8 @@
 
 namespace parley::deploy {
 
-deploy::RequestTaker(NodeRun& run, std::filesystem::path cluster_file, const ErasedConfig& config, ProcessId self,
-                     const Offer& offer)
+RequestTaker::RequestTaker(NodeRun& run, std::filesystem::path cluster_file, const ErasedConfig& config, ProcessId self,
+                           const Offer& offer)
     : run_(run),
       cluster_file_(std::move(cluster_file)),
       table_(config.table()),

@@ -139,8 +139,8 @@ void confirm_first_start(const std::filesystem::path& folder, std::uint32_t serv
     throw EnvironmentError("cannot write " + file.string() + ": check that its folder is writable and has room");
 }
 
-deploy::FirstStart(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key,
-                   const std::filesystem::path& log_folder)
+FirstStart::FirstStart(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key,
+                       const std::filesystem::path& log_folder)
     : usual_key_(usual_key(cluster, id)),
       own_key_(weakly_canonical(key)),
       confirmation_(confirmation_in(log_folder)),

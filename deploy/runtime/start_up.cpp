@@ -54,8 +54,8 @@ std::vector<std::string> unsafe_settings(const tcp::Cluster& cluster, const Eras
   return settings;
 }
 
-deploy::StartUp(const tcp::Cluster& cluster, std::uint32_t id, const ProtocolFacts& facts,
-                const nlohmann::json& experiment, const NodeFiles& files)
+StartUp::StartUp(const tcp::Cluster& cluster, std::uint32_t id, const ProtocolFacts& facts,
+                 const nlohmann::json& experiment, const NodeFiles& files)
     : first_start_(cluster, id, files.key, files.log_folder) {
   const nlohmann::json parameters = experiment.value("parameters", nlohmann::json::object());
   const bool is_server = id < cluster.node_count;
@@ -81,8 +81,8 @@ bool StartUp::may_fire(std::string_view timer) {
   return !timer.starts_with(kFirstStartTimer) || first_start_.is_confirmed();
 }
 
-deploy::NodeWatch(const tcp::Cluster& cluster, std::uint32_t id, std::vector<std::string> unsafe_settings,
-                  std::string founding_command)
+NodeWatch::NodeWatch(const tcp::Cluster& cluster, std::uint32_t id, std::vector<std::string> unsafe_settings,
+                     std::string founding_command)
     : id_(id), addresses_(cluster.addresses), founding_command_(std::move(founding_command)) {
   const std::string address = id < cluster.node_count ? tcp::to_text(cluster.addresses[id]) : "a client";
   opening_.push_back({tcp::EventLevel::kInfo,

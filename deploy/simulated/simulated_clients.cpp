@@ -17,7 +17,8 @@ constexpr std::size_t kLeastRounds = 8;    // requests of one session, one after
 
 }  // namespace
 
-hosts::SimulatedClients(const Experiment& store, std::uint32_t sessions, const LoadPlan& plan, std::uint64_t seed)
+SimulatedClients::SimulatedClients(const Experiment& store, std::uint32_t sessions, const LoadPlan& plan,
+                                   std::uint64_t seed)
     : plan_(plan),
       servers_(store.n),
       patience_(kStallTicks * 1e6 * static_cast<double>(store.deploy.tick_ms)),

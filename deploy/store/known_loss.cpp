@@ -9,7 +9,7 @@
 
 namespace parley::deploy {
 
-deploy::KnownLoss(const std::filesystem::path& folder)
+KnownLoss::KnownLoss(const std::filesystem::path& folder)
     : record_(folder / "lost-requests"), consent_(folder / tcp::kAcceptLossFile), is_accepted_(exists(consent_)) {}
 
 void KnownLoss::require_none() const {

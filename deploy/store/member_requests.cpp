@@ -15,7 +15,7 @@ constexpr std::chrono::milliseconds kHealthPoll{100};
 
 }  // namespace
 
-deploy::MemberRequests(StoreCluster& store, std::optional<raft::MemberChange> change)
+MemberRequests::MemberRequests(StoreCluster& store, std::optional<raft::MemberChange> change)
     : store_(store), change_(change), pause_(store.io()) {
   ask_for_report();
 }

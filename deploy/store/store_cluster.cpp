@@ -71,7 +71,7 @@ double settling_seconds(const Experiment& store) {
   return std::min(modules::retry_seconds(store), kMost);
 }
 
-deploy::MemoryFolder() {
+MemoryFolder::MemoryFolder() {
   const std::filesystem::path memory = "/dev/shm";
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(memory, error)) {
@@ -89,7 +89,7 @@ MemoryFolder::~MemoryFolder() {
   if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
 }
 
-deploy::StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient)
+StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient)
     : stop_(stop),
       is_gateway_(!command.own<GatewayCommand>().http.empty() || !command.own<GatewayCommand>().lines.empty()),
       traces_(command.own<StoreCommand>().traces),
@@ -210,7 +210,7 @@ std::size_t StoreCluster::text_bytes() const {
 
 void StoreCluster::run(double seconds, std::function<void()> on_end) {
   on_end_ = std::move(on_end);
-  for (const std::string& setting : tcp::unsafe_overrides(cluster_))
+  for (const std::string& setting : unsafe_overrides(cluster_))
     fmt::print(stderr, "parley: warning: unsafe override {}; acknowledged writes may be lost, or the store may stall\n",
                setting);
   const auto serve = [&] {
@@ -316,7 +316,7 @@ void StoreCluster::watch_answers() {
   if (!silent) return fmt::print(stderr, "parley: the cluster answers again\n");
   fmt::print(stderr,
              "parley: warning: requests time out, with {} of {} sessions open; check that {} servers run with {}\n",
-             metrics.open, metrics.sessions, tcp::quorum_of(cluster_), cluster_.file);
+             metrics.open, metrics.sessions, quorum_of(cluster_), cluster_.file);
 }
 
 // One session at a time, as there may be thousands. One that has met two clusters takes no answers meanwhile.

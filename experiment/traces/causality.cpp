@@ -16,7 +16,7 @@ bool is_of_plain_model(const world::Trace& trace) {
   return trace.experiment.is_object() && trace.experiment.contains("system");
 }
 
-traces::Causality(const world::Trace& trace) : trace_(trace), links_(step_count(trace)) {
+Causality::Causality(const world::Trace& trace) : trace_(trace), links_(step_count(trace)) {
   struct Sender {
     std::uint64_t sent = 0;
     std::map<std::uint64_t, std::size_t> steps;  // by the last sequence number that each sent

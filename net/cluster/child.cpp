@@ -24,8 +24,8 @@ namespace {
 
 }  // namespace
 
-cluster::Child(const std::vector<std::string>& arguments, const std::vector<std::string>& runner,
-               const std::filesystem::path& errors) {
+Child::Child(const std::vector<std::string>& arguments, const std::vector<std::string>& runner,
+             const std::filesystem::path& errors) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) refuse("pipe", errno);
   std::error_code unknown;
@@ -44,7 +44,7 @@ cluster::Child(const std::vector<std::string>& arguments, const std::vector<std:
   fcntl(output_, F_SETFL, O_NONBLOCK);
 }
 
-cluster::Child(Child&& other) noexcept
+Child::Child(Child&& other) noexcept
     : pid_(std::exchange(other.pid_, -1)),
       output_(std::exchange(other.output_, -1)),
       partial_(std::move(other.partial_)),

@@ -58,7 +58,8 @@ constexpr std::uint32_t kMostNamespaces = 60'000;  // addresses of 10.77.0.0/16
 
 }  // namespace
 
-cluster::Namespaces(std::uint32_t count) : prefix_(fmt::format("{}{}", support::kOwnedName, getpid())), count_(count) {
+Namespaces::Namespaces(std::uint32_t count)
+    : prefix_(fmt::format("{}{}", support::kOwnedName, getpid())), count_(count) {
   if (count > kMostNamespaces)
     throw EnvironmentError(fmt::format("--netns takes at most {} processes, found {}", kMostNamespaces, count));
   if (geteuid() != 0) throw EnvironmentError("--netns makes network namespaces: run it as root, or leave it out");

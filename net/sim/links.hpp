@@ -44,7 +44,6 @@ class Links {
                                network_->aggregate_signatures);
   }
   std::size_t payload_bytes() const { return payload_bytes_; }
-  void set_payload_bytes(std::size_t bytes) { payload_bytes_ = bytes; }
 
   // Ticks until it arrives; 0 when a queue had no room for it.
   std::uint64_t delay(ProcessId from, ProcessId to, std::uint64_t now) {

@@ -43,9 +43,6 @@ class Transport : private LinkOwner {
   // The port in use, for configurations that ask for any. 0 when not listening.
   std::uint16_t listen_port() const;
 
-  // The cluster learns later where a peer is (tests, and hosts that ask for any port). REQUIRES: before start().
-  void set_peer_address(PeerIndex peer, Address address) { config_.peers.at(peer) = std::move(address); }
-
   // Queues one frame, connected or not. The frame is copied.
   SendStatus send(PeerIndex to, ByteView frame);
 

@@ -8,8 +8,8 @@
 
 namespace parley::targets {
 
-targets::StopGuard(const Command& command, verbs::Listener& listener, std::string verb, std::string property,
-                   const std::stop_token& stop) {
+StopGuard::StopGuard(const Command& command, verbs::Listener& listener, std::string verb, std::string property,
+                     const std::stop_token& stop) {
   result_.verb = std::move(verb);
   result_.file = command.files.front().string();
   result_.seed = command.seed.value_or(1);

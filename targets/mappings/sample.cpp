@@ -10,7 +10,7 @@
 
 namespace parley::mappings {
 
-mappings::CampaignSample(Experiment experiment, const VerbOptions& verb, const verbs::AdaptCampaign& adapt)
+CampaignSample::CampaignSample(Experiment experiment, const VerbOptions& verb, const verbs::AdaptCampaign& adapt)
     : experiment_(std::move(experiment)) {
   using faults::campaign::Route;
   faults::CampaignOptions options = verbs::attack_options(experiment_, verb);

@@ -39,7 +39,7 @@ finite::Spec& with_surroundings(finite::Spec& spec, const VerbCall& call, bool i
 
 }  // namespace
 
-targets::SpecJob(const VerbCall& call, bool is_sampling)
+SpecJob::SpecJob(const VerbCall& call, bool is_sampling)
     : command(call.command),
       listener(call.listener),
       problem(read_problem(command, with_surroundings(spec, call, is_sampling), digest, call.stop)),

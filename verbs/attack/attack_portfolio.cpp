@@ -8,10 +8,10 @@
 #include "checker/campaign/moves/drill.hpp"
 #include "checker/campaign/search/effort.hpp"
 #include "checker/campaign/search/scope.hpp"
+#include "checker/campaign/search/systematic.hpp"
 #include "support/counted.hpp"
 #include "support/error.hpp"
 #include "verbs/attack/attack_instances.hpp"
-#include "verbs/attack/attack_systematic.hpp"
 
 namespace parley::verbs {
 namespace {

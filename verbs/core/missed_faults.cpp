@@ -155,7 +155,7 @@ class RecordedLives {
 
 }  // namespace
 
-verbs::MissedFaultTally(const Experiment& experiment) : experiment_(&experiment) {
+MissedFaultTally::MissedFaultTally(const Experiment& experiment) : experiment_(&experiment) {
   for (const TimedFault& fault : timed_faults(experiment)) ended_before_[fault.tick] = 0;
 }
 

@@ -6,12 +6,12 @@
 #include "support/json_text.hpp"
 #include "support/place.hpp"
 
-namespace parley::verbs {
+namespace parley::experiment {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(PropertyVerdict, property, verdict, seconds, note, reason)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(experiment::KeptFile, name, text)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(KeptFile, name, text)
 
-}  // namespace parley::verbs
+}  // namespace parley::experiment
 
 namespace parley::driver {
 

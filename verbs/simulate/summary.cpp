@@ -100,7 +100,7 @@ experiment::Interval Moments::interval() const {
   return interval;
 }
 
-verbs::RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties, PropertySet invariants)
+RunTally::RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties, PropertySet invariants)
     : experiment_(&experiment),
       properties_(properties),
       invariants_(invariants),

@@ -71,19 +71,6 @@ bool TlaMeaning::is_name(const TlaNode& node, std::string_view name) const {
   return node.kind == TlaKind::kName && node.token.text == name;
 }
 
-std::vector<Token> TlaMeaning::strings_of(const TlaNode& set) const {
-  const TlaNode& members = resolve(set);
-  if (members.kind != TlaKind::kSet) fail_expected(members, "a set of strings");
-  std::vector<Token> result;
-  for (const TlaNode& member : members.children) {
-    if (member.kind != TlaKind::kString) fail_expected(member, "a string");
-    Token text = member.token;
-    text.text = text.text.substr(1, text.text.size() - 2);
-    result.push_back(text);
-  }
-  return result;
-}
-
 void TlaMeaning::charge(const Token& where, std::size_t steps) {
   steps_ += steps;
   if (steps_ > kMaxSteps) fail(where, "expected a smaller file: its expressions grow too large");

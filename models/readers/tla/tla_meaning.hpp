@@ -37,8 +37,6 @@ class TlaMeaning {
   // Where the node is the name of a definition without parameters, the definition's body; again and again.
   const TlaNode& resolve(const TlaNode& node) const;
   const TlaDefinition* find_definition(std::string_view name) const;
-  // The strings of a set of strings.
-  std::vector<Token> strings_of(const TlaNode& set) const;
   bool is_name(const TlaNode& node, std::string_view name) const;
 
   TlaNode expand(const TlaNode& node) { return expander_.expand(node); }

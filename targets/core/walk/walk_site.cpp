@@ -147,7 +147,7 @@ std::string about(const Experiment& experiment) {
 
 }  // namespace
 
-targets::WalkSite(Experiment experiment, std::unique_ptr<explore::Walk> walk, const std::atomic<bool>& stop)
+WalkSite::WalkSite(Experiment experiment, std::unique_ptr<explore::Walk> walk, const std::atomic<bool>& stop)
     : experiment_(std::move(experiment)),
       walk_(std::move(walk)),
       beginnings_(walk_->at({})->steps.size()),

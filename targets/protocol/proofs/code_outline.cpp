@@ -28,7 +28,7 @@ bool is_name(std::string_view word) {
 
 }  // namespace
 
-targets::CodeOutline(std::span<const PlacedToken> tokens) {
+CodeOutline::CodeOutline(std::span<const PlacedToken> tokens) {
   for (const PlacedToken& token : tokens) {
     const std::string_view last = word(tokens_.size() - 1);
     const bool adjoins = !last.empty() && std::to_address(last.end()) == token.text.data();

@@ -14,7 +14,7 @@ constexpr std::size_t kEndless = SIZE_MAX;
 
 }  // namespace
 
-targets::MapUses(const CodeOutline& code) : code_(code) {
+MapUses::MapUses(const CodeOutline& code) : code_(code) {
   const auto all = std::views::iota(0UZ, code.tokens().size());
   for (const std::size_t at : all) {
     if (types_.contains(word(at))) note_declared(at);

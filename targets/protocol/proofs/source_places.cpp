@@ -47,7 +47,7 @@ bool is_scalable(std::string_view function, std::string_view file) {
 
 }  // namespace
 
-targets::SourcePlaces(const modules::SourceFolder& folder) : files_{folder.protocol} {
+SourcePlaces::SourcePlaces(const modules::SourceFolder& folder) : files_{folder.protocol} {
   files_.insert(files_.end(), folder.headers.begin(), folder.headers.end());
   files_.insert(files_.end(), folder.sources.begin(), folder.sources.end());
 }

@@ -52,8 +52,8 @@ VerbOutcome serve_store(const VerbCall& call) {
     require_token_beyond_loopback("--lines", given.lines);
   }
   deploy::StoreCluster cluster(command, call.stop);
-  options.quorum = tcp::quorum_of(cluster.cluster());
-  options.stake = tcp::stake_quorum_of(cluster.cluster());
+  options.quorum = deploy::quorum_of(cluster.cluster());
+  options.stake = deploy::stake_quorum_of(cluster.cluster());
   const store::ServerLimits limits{.text_bytes = cluster.text_bytes()};
   std::unique_ptr<store::HttpGateway> http;
   std::unique_ptr<store::LineServer> lines;

@@ -23,7 +23,7 @@ std::size_t color_of_action(std::size_t action) {
 
 }  // namespace
 
-tlc::StateDump(Dump dump, const Notation& notation, std::vector<finite::ActionCount> actions)
+StateDump::StateDump(Dump dump, const Notation& notation, std::vector<finite::ActionCount> actions)
     : dump_(std::move(dump)), notation_(notation), actions_(std::move(actions)) {
   if (dump_.file.empty()) return;
   std::error_code shown_below;

@@ -54,12 +54,12 @@ TEST(StartUp, FindsOverridesAndIgnoresThemForTheQuorum) {
   cluster.protocol = "raft";
   cluster.node_count = 7;
   cluster.parameters = {{"t", 1}, {"commit_quorum", 1}, {"vote_quorum", 0}, {"pre_vote", true}};
-  EXPECT_EQ(unsafe_overrides(cluster), std::vector<std::string>{"commit_quorum=1"});
-  EXPECT_EQ(quorum_of(cluster), 4U);
+  EXPECT_EQ(deploy::unsafe_overrides(cluster), std::vector<std::string>{"commit_quorum=1"});
+  EXPECT_EQ(deploy::quorum_of(cluster), 4U);
   cluster.protocol = "pbft";
-  EXPECT_EQ(quorum_of(cluster), 5U);
+  EXPECT_EQ(deploy::quorum_of(cluster), 5U);
   cluster.protocol = "bracha";
-  EXPECT_EQ(quorum_of(cluster), 6U);
+  EXPECT_EQ(deploy::quorum_of(cluster), 6U);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "verbs/attack/attack_systematic.hpp"
+#include "checker/campaign/search/systematic.hpp"
 
 #include <fmt/format.h>
 
