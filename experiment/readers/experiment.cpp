@@ -146,7 +146,7 @@ void read_plain(const Place& root, Experiment& experiment) {
   }
 }
 
-// Which of n, t and the topology a study takes, and what must stand there, its entry knows (engines/study.hpp).
+// Which of n, t and the topology a study takes, and what must stand there, its entry knows (modules/study.hpp).
 void read_study(const Place& root, Experiment& experiment) {
   root.only({"study", "n", "t", "parameters", "topology", "properties", "seed", "description", "$schema"});
   read_seed(root, experiment);

@@ -41,7 +41,7 @@ constexpr Exception kExceptions[] = {
 // The first name below parley of each namespace in which the file has more than declarations of names.
 std::set<std::string> namespaces_of(const Source& source) {
   static const boost::regex opening(R"(namespace parley(?:::(\w+)[\w:]*)? \{)");
-  static const boost::regex declaration(R"(\s*((class|struct|enum class|using) [\w: ]+;|extern template .*)?\s*)");
+  static const boost::regex declaration(R"(\s*((class|struct|enum class|using) [\w: ]+;|(extern )?template \w.*)?\s*)");
   std::set<std::string> names;
   for (auto line = source.code.begin(); line != source.code.end(); ++line) {
     boost::smatch found;

@@ -1,9 +1,9 @@
 // The simulator for the erased protocol, apart from entry.cpp because it is optimised further.
 #include "verbs/simulate/simulate.hpp"
 
-namespace parley::verbs {
+namespace parley {
 
-template Simulator simulator_of<Erased>(const ErasedConfig&, const faults::FaultPlan&);
-template VerbResult simulate<Erased>(const Experiment&, const VerbOptions&);
+template modules::Simulator modules::simulator_of<Erased>(const ErasedConfig&, const faults::FaultPlan&);
+template VerbResult verbs::simulate<Erased>(const Experiment&, const VerbOptions&);
 
-}  // namespace parley::verbs
+}  // namespace parley
