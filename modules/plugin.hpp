@@ -3,14 +3,12 @@
 // that table, and a checkout builds it on first use. Callers in a lower folder know only a base of the table.
 #pragma once
 
-#include <string>
-
 namespace parley::modules {
 
 struct Plugin {};
 
 // Throws EnvironmentError if it cannot be built or loaded.
-const Plugin& load_plugin(const std::string& name);
+const Plugin& load_plugin(const char* name);
 
 template <class Table>
 const Table& plugin() {
