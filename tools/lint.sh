@@ -3,7 +3,8 @@
 #   tools/lint.sh           on the files that changed since the last release
 #   tools/lint.sh --all     on all files, as for a release
 #   tools/lint.sh FILE...   on these
-# The first two leave out the files of release 0.1.0, moved (tools/first_release_files.txt) or not, and tests/stored/data.
+# The first two leave out tests/stored/data, and the files of release 0.1.0, moved or not
+# (tools/first_release_files.txt).
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 first_release=1c24d48

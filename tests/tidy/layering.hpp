@@ -18,8 +18,7 @@ struct Part {
 
 // The first entry that a path is inside of is its part, so the deeper folders come first. Of an entry that ends in a
 // slash, each subfolder is a part, and so are the files beside them.
-inline const std::vector<Part>& parts() {
-  static const std::vector<Part> table{
+inline const std::vector<Part> kParts{
       {"support", {}},
       {"protocols/core", {}},
       {"protocols/crypto", {"protocols/core", "gpu"}},
@@ -79,16 +78,14 @@ inline const std::vector<Part>& parts() {
       {"bench",
        {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "modules", "verbs", "studies", "cli",
         "tests", "explain", "deploy", "targets"}},
-  };
-  return table;
-}
+};
 
 inline bool inside(std::string_view path, std::string_view folder) {
   return path.starts_with(folder) && (folder.ends_with('/') || path.substr(folder.size()).starts_with('/'));
 }
 
 inline const Part* find_part(std::string_view path) {
-  for (const Part& part : parts())
+  for (const Part& part : kParts)
     if (inside(path, part.folder)) return &part;
   return nullptr;
 }

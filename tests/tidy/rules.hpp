@@ -64,7 +64,7 @@ inline const std::vector<Ban> kBans{
      word(R"(\b(say|say_text|flush_output)\s*\()"),
      "tell the Listener, or return it in the result",
      {"targets/", "deploy/", "explain/"},
-     {}},
+     {"deploy/node/"}},  // a node reports to its launcher on standard output
     {"assert", word(R"(\bassert\s*\()"), "use parley::check, which stays on in release builds", {}, {}},
     {"unbounded C string",
      word(R"(\b(gets|v?sprintf|strcpy|strcat|strtok|alloca)\s*\()"),

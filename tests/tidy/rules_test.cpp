@@ -34,8 +34,8 @@ TEST(Rules, FewPlacesKnowAVerbByItsName) {
                                        R"re(replay|report|simulate|synthesize|test|tlc|tour|up|verify)")re");
   std::vector<std::string> places;
   for (const Source& source : project())
-    if (is_code(source) &&
-        starts_with_any(source.path, {"cli/", "deploy/", "experiment/", "explain/", "modules/", "targets/", "verbs/"})) {
+    if (is_code(source) && starts_with_any(source.path, {"cli/", "deploy/", "experiment/", "explain/", "modules/",
+                                                         "targets/", "verbs/"})) {
       std::istringstream text(source.text);
       for (std::string line; std::getline(text, line);)
         if (line.find("verb") != std::string::npos || line.find("words") != std::string::npos)
