@@ -121,6 +121,7 @@ void StoreCluster::use_cluster(const Command& command) {
 
 void StoreCluster::start_cluster(const Command& command) {
   experiment_ = as_store(verbs::experiment_of(command), command.own<StoreCommand>(), command.settings);
+  const ProtocolEntry& entry = verbs::find_protocol(*experiment_);
   folder_ = command.out / command.verb;
   const bool reopens = is_gateway_ && holds_store(folder_);
   if (reopens) {
