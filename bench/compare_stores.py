@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares two builds under `load`: PBFT and HotStuff with signed requests, on four servers, in alternating runs.
+"""Compares two builds under `load`: each of the five stores on four servers, in alternating runs.
 
 Prints the median of each build, and the median and range of NEW / OLD over the pairs.
 """
@@ -15,18 +15,21 @@ from flaws import print_cells
 
 BATCH = 256
 NEVER = 1_000_000  # ticks; a timeout under overload would measure view changes
-PARAMETERS = {
-    "pbft": {"batch_requests": BATCH, "pipeline": 2, "request_ticks": NEVER},
-    "hotstuff": {"block_requests": BATCH, "view_ticks": NEVER},
-}
 COMMON = {"checkpoint_interval": 16, "status_ticks": NEVER, "retry_ticks": NEVER}
+PARAMETERS: dict[str, dict[str, int]] = {
+    "raft": {},
+    "pbft": {"batch_requests": BATCH, "pipeline": 2, "request_ticks": NEVER} | COMMON,
+    "hotstuff": {"block_requests": BATCH, "view_ticks": NEVER} | COMMON,
+    "tendermint": {},
+    "bullshark": {},
+}
 LIGHT = ["--sessions=8", "--rate=100"]
 
 
 def measure(program: str, protocol: str, load: list[str], options: argparse.Namespace) -> dict[str, float]:
     with tempfile.TemporaryDirectory(dir=options.folder) as out:
         experiment, result = Path(out, "experiment.json"), Path(out, "result.json")
-        parameters = PARAMETERS[protocol] | COMMON
+        parameters = PARAMETERS[protocol]
         experiment.write_text(json.dumps({"protocol": protocol, "n": 4, "t": 1, "parameters": parameters}))
         words = ["load", str(experiment), "--mix=0:1:0", f"--seconds={options.seconds}", *load]
         subprocess.run([program, *words, f"--out={out}", f"--json={result}", "--quiet"], check=True)
