@@ -78,8 +78,9 @@ def add_libraries(root: Path) -> None:
         shutil.copy(f"/usr/share/doc/{package}/copyright", licences / f"{package}.copyright")
     (licences / "README").write_text("\n".join(index) + "\n")
     for file in ours:
-        folder = "$ORIGIN" if file.parent == private else "$ORIGIN/.."
-        output_of("patchelf", "--set-rpath", f"{folder}:{folder}/system", file)
+        # Plugins link each other.
+        path = "$ORIGIN:$ORIGIN/system" if file.parent == private else "$ORIGIN:$ORIGIN/..:$ORIGIN/../system"
+        output_of("patchelf", "--set-rpath", path, file)
 
 
 def pack_wheel(root: Path, release: str, out: Path) -> None:
