@@ -4,6 +4,7 @@ block(SCOPE_FOR VARIABLES PROPAGATE CMAKE_INSTALL_MANIFEST_FILES)
   file(GLOB_RECURSE open RELATIVE ${source_dir} ${source_dir}/parley/*.hpp ${source_dir}/protocols/*.hpp
        ${source_dir}/models/maps/*.hpp ${source_dir}/models/refinements/*.hpp ${source_dir}/modules/*_module.cpp.in)
   list(APPEND open modules/hot_loops.hpp)  # --optimize adds it to a module
+  list(APPEND open modules/refused_fields.hpp)  # --source names refused fields with it
   set(installed "")
   while(open)
     list(POP_FRONT open header)
