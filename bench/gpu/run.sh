@@ -17,6 +17,7 @@ if [[ -x $here/gpu_device_bench ]]; then
 fi
 
 cd "$here/../.."
+tools/tla_grammar.sh build/tla-grammar
 [[ -f build-gpu/build.ninja ]] || cmake --preset release -B build-gpu -DPARLEY_TESTS=OFF >/dev/null
 cmake --build build-gpu --target help | grep -q '^parley_cuda:' || {
   echo "bench/gpu/run.sh: no nvcc that works (CUDA_HOME says where it is)" >&2
