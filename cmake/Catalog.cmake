@@ -61,7 +61,8 @@ file(GLOB_RECURSE engine_headers CONFIGURE_DEPENDS support/*.hpp gpu/*.hpp fault
      tracer/*.hpp)
 file(GLOB refinement_files CONFIGURE_DEPENDS models/refinements/*.[ch]pp)
 # The sources are in a depfile, since CMake would trace DEPENDS again for every module, which takes many seconds.
-set(inputs ${catalog_files} ${plugin_sources})
+file(GLOB native_files CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} python/native/*.[ch]pp)
+set(inputs ${catalog_files} ${plugin_sources} ${tracer_sources} ${preload_sources} ${native_files})
 list(TRANSFORM inputs PREPEND ${PROJECT_SOURCE_DIR}/)
 set(rule ${PARLEY_MODULE_DIR}/epoch: ${inputs} ${engine_headers} ${refinement_files})
 list(TRANSFORM rule REPLACE "[ #]" "\\\\\\0")
