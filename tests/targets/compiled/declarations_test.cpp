@@ -73,12 +73,12 @@ tcp::Cluster cluster_of(std::string_view protocol, const std::string& parameters
 TEST(Declarations, DeploymentsLearnUnsafeParametersAndTheQuorum) {
   using Settings = std::vector<std::string>;
   const std::string_view name = reader_entry().name;
-  EXPECT_EQ(tcp::unsafe_overrides(cluster_of(name, R"({"checks": true, "lease": 9})")), Settings{});
-  EXPECT_EQ(tcp::unsafe_overrides(cluster_of(name, R"({"checks": false, "lease": 10})")),
+  EXPECT_EQ(deploy::unsafe_overrides(cluster_of(name, R"({"checks": true, "lease": 9})")), Settings{});
+  EXPECT_EQ(deploy::unsafe_overrides(cluster_of(name, R"({"checks": false, "lease": 10})")),
             (Settings{"checks=false", "lease=10"}));
-  EXPECT_EQ(tcp::unsafe_overrides(cluster_of(name, R"({"timeout": 5})")), Settings{"lease=default"});
-  EXPECT_EQ(tcp::unsafe_overrides(cluster_of("amortized", R"({"quiet_rounds": 1})")), Settings{"quiet_rounds=1"});
-  EXPECT_EQ(tcp::quorum_of(cluster_of(name, R"({"t": 2})")), 3U);
+  EXPECT_EQ(deploy::unsafe_overrides(cluster_of(name, R"({"timeout": 5})")), Settings{"lease=default"});
+  EXPECT_EQ(deploy::unsafe_overrides(cluster_of("amortized", R"({"quiet_rounds": 1})")), Settings{"quiet_rounds=1"});
+  EXPECT_EQ(deploy::quorum_of(cluster_of(name, R"({"t": 2})")), 3U);
 }
 
 TEST(Declarations, SurviveErasure) {
