@@ -4,7 +4,7 @@
 
 #include "modules/hot_loops.hpp"
 
-namespace parley::cli {
+namespace parley::modules {
 extern template Simulator simulator_of<Erased>(const ErasedConfig&, const faults::FaultPlan&);
 }
 
