@@ -229,7 +229,7 @@ TEST(TaReader, FilesMayHaveAByteOrderMarkOrBeUtf16) {
   const std::filesystem::path path = std::filesystem::path(testing::TempDir()) / "encoded.ta";
   for (const std::string& bytes : {wide, std::string("\xef\xbb\xbf").append(kSmall)}) {
     std::ofstream(path, std::ios::binary) << bytes;
-    EXPECT_EQ(read_model_file(path), read_ta(kSmall, "small.ta"));
+    EXPECT_EQ(verbs::read_model_file(path), read_ta(kSmall, "small.ta"));
   }
 }
 

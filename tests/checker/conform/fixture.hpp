@@ -23,7 +23,6 @@
 
 namespace parley::conform {
 
-using Experiment;
 using nlohmann::json;
 using MixedState = faults::Mixed<bracha::Protocol>::State;
 

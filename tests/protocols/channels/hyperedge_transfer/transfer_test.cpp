@@ -9,8 +9,6 @@
 namespace parley::hyperedge_transfer {
 namespace {
 
-using ProtocolEntry;
-
 VerbResult run(cli::Verb verb, const std::vector<std::string>& settings) {
   return cli::carry_out(verb, "hyperedge_transfer.json", settings)[0];
 }
