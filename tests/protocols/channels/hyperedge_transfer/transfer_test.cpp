@@ -15,7 +15,7 @@ VerbResult run(cli::Verb verb, const std::vector<std::string>& settings) {
 
 void expect_safe(const VerbResult& result) {
   for (const char* property : {"conservation", "no_honest_loss", "receipt"})
-    EXPECT_EQ(verbs::verdict_on(result, property), Verdict::kHolds) << property;
+    EXPECT_EQ(cli::verdict_on(result, property), Verdict::kHolds) << property;
 }
 
 std::string byzantine(int process, const std::string& strategy) {
@@ -32,7 +32,7 @@ TEST(HyperedgeTransfer, PaysAsFarAsTheIntermediaryCanFund) {
     const VerbResult result =
         run(&ProtocolEntry::simulate, {"faults={}", "runs=20", "parameters/second_deposit=" + std::to_string(deposit)});
     expect_safe(result);
-    EXPECT_EQ(verbs::verdict_on(result, "settlement"), Verdict::kHolds);
+    EXPECT_EQ(cli::verdict_on(result, "settlement"), Verdict::kHolds);
     EXPECT_EQ(result.metrics.at("payments"), deposit == 10 ? 3 : 2);
   }
 }
@@ -48,7 +48,7 @@ TEST(HyperedgeTransfer, AnOldRootWinsOnlyIfTheWindowIsTooShortToAnswer) {
   const std::string old_root = byzantine(0, R"({"type": "protocol", "attack": "old_root"})");
   expect_safe(run(&ProtocolEntry::simulate, {old_root, "runs=20"}));
   const VerbResult hasty = run(&ProtocolEntry::simulate, {old_root, "runs=20", "parameters/window_ticks=1"});
-  EXPECT_EQ(verbs::verdict_on(hasty, "no_honest_loss"), Verdict::kViolated);
+  EXPECT_EQ(cli::verdict_on(hasty, "no_honest_loss"), Verdict::kViolated);
 }
 
 TEST(HyperedgeTransfer, ACampaignFindsNoLoss) {
