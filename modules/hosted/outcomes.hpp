@@ -43,7 +43,7 @@ class Outcomes {
 
  private:
   struct Read {
-    std::uint32_t field;
+    std::uint32_t field = 0;
     Hash128 value;
   };
   struct Node {
