@@ -226,7 +226,13 @@ class FirstStarts(StoreTest):
         self.assertEqual(store.running[store.gateway].wait(60), 2)
         self.assertIn("two clusters", store.log(store.gateway))
         store.kill(0)
-        store.start(store.gateway)
+        store.spawn(store.gateway, "gateway", "--sessions=2", f"--http=127.0.0.1:{store.http_ports[-1]}")
+        wait_until(lambda: store.running[store.gateway].poll() is not None or store.try_put("k", "served"), "an answer")
+        # The wrong cluster may have answered a session's first request before the other one was heard.
+        if store.running[store.gateway].poll() is not None:
+            self.assertIn("of this client's answered requests", store.log(store.gateway))
+            (store.folder / f"{store.gateway}/accept-loss").touch()
+            store.start(store.gateway)
         store.put("k", "served")
 
     def test_readiness_weighs_stake(self) -> None:
