@@ -1,4 +1,4 @@
-// This folder runs one real node, as a process of a cluster (node.hpp) or as a store's session (session.hpp).
+// This folder runs one real node, as a process of a cluster (node.cpp) or as a store's session (session.cpp).
 // node_run.hpp decides when it stops and what it leaves behind, and link_shape.hpp lays the experiment's network over
 // its links. This header says how a node is to run, and declares those two ways.
 #pragma once
