@@ -43,18 +43,16 @@ function(parley_plugin name level header table)
   parley_take(sources unclaimed ${ARG_UNPARSED_ARGUMENTS})
   set(export ${PROJECT_BINARY_DIR}/generated/${name}_plugin.cpp)
   file(CONFIGURE OUTPUT ${export} @ONLY CONTENT [[#include "@header@"
-static const parley::@table@ kExportedTable;
-extern "C" const parley::modules::Plugin* const parley_plugin = &kExportedTable;
+extern "C" const parley::modules::Plugin* parley_plugin() {
+  static const parley::@table@ kTable;
+  return &kTable;
+}
 ]])
   parley_together(compiled ${name} ${sources} ${export})
   add_library(plugin_${name} SHARED ${compiled})
   set_target_properties(plugin_${name} PROPERTIES PREFIX "" DEFINE_SYMBOL "" BUILD_RPATH_USE_ORIGIN ON
                                                   LINK_OPTIONS "${PARLEY_LINK_OPTIONS}")
   parley_compile_as(plugin_${name} ${level} NO_PRECOMPILED PLUGIN)
-  if(PARLEY_SANITIZE)  # AddressSanitizer would take the tables of two plugins for two definitions of one variable
-    file(CONFIGURE OUTPUT ${export}.map CONTENT "{ local: __odr_asan.parley_plugin*; };\n")
-    target_link_options(plugin_${name} PRIVATE -Wl,--version-script=${export}.map)
-  endif()
   list(TRANSFORM ARG_LINKS PREPEND plugin_)
   target_link_libraries(plugin_${name} PRIVATE parley_library ${ARG_LINKS})
   target_link_libraries(parley_plugins INTERFACE plugin_${name})
