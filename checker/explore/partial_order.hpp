@@ -54,7 +54,6 @@ class PartialOrder {
   // Ends a search. False when it relied on what was refuted: what it found does not count, and it must be made again.
   // So it is when there was no time to check all that it relied on.
   bool finish_search();
-  bool relied_on_refuted() const { return refuted_used_; }
 
   std::size_t bytes() const;
 

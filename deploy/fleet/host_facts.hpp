@@ -7,8 +7,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "deploy/cluster/cluster_folder.hpp"
-
 namespace parley::deploy::hosts {
 
 // `digests` of these files of the bundle, `ssh_address`, `cores`, and `machine`, which is equal on hosts that share a
@@ -23,8 +21,6 @@ std::string ssh_address();
 
 // The time of all cores since the boot, in any unit: `busy` and `clock`.
 nlohmann::json host_cpu_time();
-
-using deploy::reserve_ports;
 
 void require_disk_space(const std::filesystem::path& folder);
 

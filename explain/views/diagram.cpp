@@ -260,9 +260,4 @@ std::string list_steps(std::size_t steps, const DiagramLimits& limits,
   return text;
 }
 
-std::string to_sequence_text(const Trace& trace, const DiagramLimits& limits) {
-  return list_steps(trace.steps.size(), limits,
-                    [&](std::size_t row) { return step_text(trace, trace.steps[row], row); });
-}
-
 }  // namespace parley::explain

@@ -21,10 +21,7 @@ inline constexpr std::uint64_t kMostDrawn = 16;
 // Self-contained SVG, scaled to the width it is given. REQUIRES: processes_in(trace) <= kMostDrawn.
 std::string to_svg(const world::Trace& trace, const DiagramLimits& limits = {});
 
-// For terminals: one line a step.
-std::string to_sequence_text(const world::Trace& trace, const DiagramLimits& limits = {});
-
-// The parts of that listing: the lines of one step, and those of `steps` steps, of which the middle may be left out
+// A listing for terminals: the lines of one step, and those of `steps` steps, of which the middle may be left out
 // except for the rows in `kept`.
 std::string step_text(const world::Trace& trace, const world::TraceStep& step, std::size_t row);
 std::string list_steps(std::size_t steps, const DiagramLimits& limits,

@@ -125,16 +125,4 @@ std::string write_ta(const ThresholdAutomaton& automaton) {
   return text + "  }\n}\n";
 }
 
-std::string write_dot(const ThresholdAutomaton& automaton) {
-  std::string text = fmt::format("digraph {} {{\n  rankdir=LR;\n  node [shape=circle];\n", automaton.name);
-  for (const std::string& location : automaton.locations) text += fmt::format("  {};\n", location);
-  for (const Rule& rule : automaton.rules) {
-    std::string label = fmt::format("{}: {}", rule.id, to_string(automaton, rule.guard));
-    for (const Update& update : rule.updates) label += "\\n" + update_text(automaton, update);
-    text += fmt::format("  {} -> {} [label=\"{}\"];\n", automaton.locations[rule.from], automaton.locations[rule.to],
-                        label);
-  }
-  return text + "}\n";
-}
-
 }  // namespace parley

@@ -55,7 +55,8 @@ void draw(const world::Trace& trace) {
   page.traces.push_back({"fuzz", trace});
   if (trace.experiment.is_object()) page.results.push_back(trace.experiment);  // a folder may hold any object as result
   check(!cli::to_html(page).empty(), "a trace has a page");
-  (void)explain::to_sequence_text(trace);
+  (void)explain::list_steps(trace.steps.size(), {},
+                            [&](std::size_t row) { return explain::step_text(trace, trace.steps[row], row); });
 }
 
 void carry_out(const world::Trace& trace) {

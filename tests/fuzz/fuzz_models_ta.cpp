@@ -41,7 +41,6 @@ void read_model(std::string_view text) {
   try {
     const ThresholdAutomaton automaton = read_ta(text, "fuzz");
     check_survival(automaton);
-    check(!write_dot(automaton).empty(), "it can be drawn");
     fuzz::evaluate_all(automaton);
   } catch (const InputError& error) {
     check(error.file() == "fuzz" && error.place().starts_with("line "), "the error names file, line and column");

@@ -47,7 +47,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const ThresholdAutomaton automaton =
         read_configured_tla(text, "fuzz", split == std::string::npos ? "" : text.substr(split + 1), "fuzz");
     fuzz::evaluate_all(automaton);
-    check(!write_dot(automaton).empty(), "it can be drawn");
+    check(!write_ta(automaton).empty(), "it can be written");
   } catch (const InputError& error) {
     check(error.file() == "fuzz" && !error.expectation().empty(), "the error names file and expectation");
   }

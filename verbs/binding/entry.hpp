@@ -3,8 +3,6 @@
 
 #include <memory>
 #include <string_view>
-#include <type_traits>
-#include <variant>
 #include <vector>
 
 #include "modules/loaded.hpp"
@@ -35,16 +33,5 @@ concretize::Schedule concretize_run(const Experiment& experiment, std::uint32_t 
 
 // The verbs of a module, bound to the generic engines.
 ProtocolEntry entry_of(const modules::ProtocolModule& described);
-
-// What the texts of outputs begin with: the names of their types. Numbers have none.
-template <class... Outputs>
-std::vector<std::string_view> names_of(std::type_identity<std::variant<Outputs...>>) {
-  return {names::type_name<Outputs>()...};
-}
-template <class Output>
-std::vector<std::string_view> names_of(std::type_identity<Output>) {
-  if constexpr (std::is_class_v<Output>) return {names::type_name<Output>()};
-  return {};
-}
 
 }  // namespace parley::verbs
