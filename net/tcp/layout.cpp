@@ -1,13 +1,58 @@
 #include "net/tcp/layout.hpp"
 
 #include <algorithm>
+#include <format>
 #include <map>
 #include <ranges>
+#include <utility>
 
 #include "protocols/core/codec.hpp"
 
 namespace parley::tcp {
 namespace {
+
+// The name under which a Signed<T> is signed (protocols/core/signing.hpp).
+std::string_view signed_name(const reflect::Type& type) {
+  return type.statement.contains('<') ? type.statement_identity->name() : type.parts[0]->name;
+}
+
+// What tells an alternative from the others. Compilers spell most types differently, so this does it by their kinds.
+std::string spelling_of(const reflect::Type& type) {
+  using enum reflect::Kind;
+  const auto with_parts = [&](std::string text) {
+    for (char before = '<'; const reflect::Type* part : type.parts)
+      text += std::exchange(before, ',') + spelling_of(*part);
+    return text + '>';
+  };
+  switch (type.kind) {
+    case kBool:
+      return "bool";
+    case kInteger:
+      return std::format("{}int{}", type.is_signed ? "" : "u", 8 * type.size);
+    case kString:
+    case kBytes:
+      return "bytes";
+    case kSequence:
+      return with_parts("list");
+    case kArray:
+      return with_parts(std::format("array{}", type.capacity));
+    case kPerProcess:
+      return with_parts("PerProcess");
+    case kOptional:
+      return with_parts("optional");
+    case kVariant:
+      return "variant";  // whose own alternatives may change
+    case kOrdered:
+      return with_parts(type.parts.size() == 1 ? "set" : "map");
+    case kPair:
+      return with_parts("tuple");
+    case kSigned:
+      return std::format("Signed<{}>", signed_name(type));
+    default:
+      return type.digested != nullptr ? std::format("DigestOf<{}>", spelling_of(*type.digested))
+                                      : std::string(type.name);
+  }
+}
 
 class LayoutBuilder {
  public:
@@ -28,19 +73,12 @@ class LayoutBuilder {
     return known->second;
   }
 
-  // Compilers spell other types differently, so those are told apart by their order.
-  static std::string_view name_of_alternative(const reflect::Type& type) {
-    if (type.kind == reflect::Kind::kSigned) return name_of_alternative(*type.parts[0]);
-    return type.kind == reflect::Kind::kStruct || type.kind == reflect::Kind::kEnum ? type.name : "";
-  }
-
   LayoutPart describe_part(const reflect::Type& whole, std::size_t index) {
     const reflect::Type* part = whole.parts[index];
     const bool is_alternative = whole.kind == reflect::Kind::kVariant;
-    if (whole.tags.empty()) {
-      const std::string_view field = index < whole.names.size() ? whole.names[index] : "";
-      return {index_of(part), std::string(is_alternative ? name_of_alternative(*part) : field)};
-    }
+    if (whole.kind == reflect::Kind::kSigned && index == 0) return {index_of(part), std::string(signed_name(whole))};
+    if (whole.tags.empty() && is_alternative) return {index_of(part), spelling_of(*part)};
+    if (whole.tags.empty()) return {index_of(part), std::string(index < whole.names.size() ? whole.names[index] : "")};
     // A oneof wraps some fields in a struct, depending on its other fields.
     if (is_alternative && part->kind == reflect::Kind::kStruct && part->tags.empty() && !part->parts.empty())
       part = part->parts[0];

@@ -16,7 +16,7 @@ namespace parley::tcp {
 // A field, an alternative, or the element of a container.
 struct LayoutPart {
   std::uint32_t type = 0;    // its index in the layout
-  std::string name;          // of a field; of an alternative's type
+  std::string name;          // of a field; of the type of an alternative or a signed statement
   std::uint32_t number = 0;  // of a Protobuf field
   bool is_floating = false;  // likewise
 };

@@ -104,7 +104,7 @@ class LayoutChange::Conversion {
       std::string place;
       for (const std::string_view name : path_)
         if (!name.empty()) place.append(place.empty() ? "" : ".").append(name);
-      return std::unexpected(place + ": " + error.what());
+      return std::unexpected(place + (place.empty() ? "" : ": ") + error.what());
     }
   }
 
@@ -143,6 +143,8 @@ class LayoutChange::Conversion {
     if (from.kind == kStruct && to.is_protobuf) return convert_message(from, reader, to);
     if (from.kind == kStruct) return convert_struct(from, reader, to);
     const std::uint64_t count = reader.repetitions(from);
+    if (from.kind == kOrdered && count > 1 && !change_.keeps_encoding(from.parts[0].type, to.parts[0].type))
+      refuse("", "the type of its keys has changed, and with it perhaps their order");
     if (from.is_added && count > 0) append(out_, std::as_bytes(std::span(kAddedMarker)));
     if (!from.is_added && from.kind != kArray && from.kind != kPair) number(count);
     for (std::uint64_t done = 0; done < count && !from.parts.empty(); ++done)
@@ -161,6 +163,11 @@ class LayoutChange::Conversion {
     const LayoutPart& old = from.parts[index];
     const LayoutPart* part = counterpart(from.parts, index, to.parts);
     if (part == nullptr) refuse(old.name, "this alternative is gone");
+    const auto has_namesakes = [&](const LayoutType& variant) {
+      return std::ranges::count(variant.parts, old.name, &LayoutPart::name) > 1;
+    };
+    if ((has_namesakes(from) || has_namesakes(to)) && !change_.keeps_encoding(old.type, part->type))
+      refuse(old.name, "several alternatives have this name, and the one in its place has changed");
     number(static_cast<std::uint64_t>(part - to.parts.data()));
     convert_part(old.name, old.type, reader.value(old.type), part->type);
   }

@@ -83,11 +83,14 @@ struct WithSign {
   std::int64_t balance = 0;
   std::uint64_t limit = 0;
 };
-struct Grown {
+namespace with_flag {
+struct Account {
   Added<bool> is_new;
   std::uint32_t balance = 0;
   std::uint64_t limit = 0;
 };
+}  // namespace with_flag
+using Grown = with_flag::Account;
 
 TEST(Layout, WhatWouldChangeAValuesMeaningIsRefusedByName) {
   const before::Account account{7, 900};
