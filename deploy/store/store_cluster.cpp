@@ -140,6 +140,7 @@ void StoreCluster::start_cluster(const Command& command) {
   options.trace = traces_;
   options.serves = true;
   options.reopens = reopens;
+  if (is_gateway_) options.log_level = "warning";
   local_ = std::make_unique<LocalCluster>(*experiment_, entry.processes(*experiment_), folder_, seed_, options);
   cluster_ = tcp::read_cluster((folder_ / "cluster.json").string());
   // A session can do without its earlier log, and to wait for a disk would be charged to the servers.
@@ -316,7 +317,8 @@ void StoreCluster::watch_answers() {
   if (std::exchange(silent_, silent) == silent) return;
   if (!silent) return fmt::print(stderr, "parley: the cluster answers again\n");
   fmt::print(stderr,
-             "parley: warning: requests time out, with {} of {} sessions open; check that {} servers run with {}\n",
+             "parley: warning: requests time out, with {} of {} sessions open; check that {} servers run with {}, "
+             "and all of them after a move or a restore\n",
              metrics.open, metrics.sessions, quorum_of(cluster_), cluster_.file);
 }
 

@@ -136,7 +136,7 @@ std::string_view advice_on(WalFault fault) {
       return "start the release that wrote it";
     case WalFault::kForeignCluster:
     case WalFault::kForeignNode:
-      return "choose another folder with --out";
+      return "if folders were mixed up, put each back; a new process needs another folder (--out)";
     default:
       return "keep this node stopped and the others running: docs/deploy.md, \"A lost log\", says whether it may start "
              "without its log";

@@ -225,6 +225,17 @@ class LocalGateways(Case):
             shutil.rmtree(data)
         self.assertIn("A lost log", self.refusal("pbft.json"))
 
+    def test_a_moved_store_is_served_and_its_servers_say_that_they_are_copies(self):
+        gateway = self.serve("store.json")
+        self.client.put("k", "kept")
+        gateway.terminate()
+        gateway.wait()
+        (self.folder / "out").rename(self.folder / "backup")
+        shutil.copytree(self.folder / "backup", self.folder / "out")
+        self.serve("store.json")
+        self.assertEqual(self.client.get("k"), "kept")
+        self.assertIn("copied_log", (self.folder / "out/gateway/node-0.err").read_text())
+
     def test_the_store_of_release_0_8_opens(self):
         with tarfile.open(ROOT / "tests/stored/data/0.8.0/gateway.tar.xz") as archive:
             archive.extractall(self.folder)
