@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "deploy/cluster/local_cluster.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
+#include "deploy/cluster/local_cluster.hpp"
 #include "deploy/fleet/bundle.hpp"
 #include "deploy/fleet/channel.hpp"
 #include "deploy/fleet/host_facts.hpp"
