@@ -227,7 +227,7 @@ TEST(LayoutAnswers, AnAddedFieldStartsEmptyAndThenIsAFieldLikeAnyOther) {
 }
 
 TEST(LayoutAnswers, ASignedValueKeepsItsBytesAtEveryDepth) {
-  const auto sign = [](auto statement) { return SignatureAccess::make(statement, ProcessId{1}, {9}); };
+  const auto sign = [](const auto& statement) { return SignatureAccess::make(statement, ProcessId{1}, {9}); };
   EXPECT_TRUE(becomes(sign(v1::Lease{{1, 2}, 3}), sign(grown::Lease{{1, {}, 2}, {}, 3})));
   EXPECT_TRUE(refused_as<Signed<v2::Lease>>(sign(v1::Lease{{1, 2}, 3})));
   EXPECT_TRUE(refused_as<Signed<v2::Hue>>(sign(v1::Hue::kRed)));
