@@ -61,7 +61,7 @@ class SpecCheck {
 
  private:
   void end_progress() {
-    if (std::exchange(shows_progress_, false)) fmt::print(stderr, "\n");
+    if (std::exchange(shows_progress_, false)) fmt::print(stderr, "\r\033[K");
   }
 
   void tell(const finite::Finding& finding) {
