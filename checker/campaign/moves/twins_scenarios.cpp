@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <tuple>
 
 #include "support/function_ref.hpp"
 
@@ -79,6 +80,7 @@ class Scenes {
       step(world_.timers[timer].process, [&] { run_.fire(timer); });
       return true;
     }
+    if (!world_.timers.empty()) std::ignore = run_.rng.below(1000);  // so that a seed keeps its runs
     const campaign::Packet& packet = sent_[next_++].packet;
     if (run_.must_wait(packet)) {
       world_.held.push_back(packet);
