@@ -24,7 +24,7 @@ function(parley_test_includes result file)
 endfunction()
 
 # parley_test_needs(result sources...): the libraries of the protocols and studies that the sources include.
-# `result`_tables names those of the protocols that have a compiled table (cmake/Catalog.cmake).
+# `result`_tables names the protocols whose tables are in those libraries (cmake/Catalog.cmake).
 function(parley_test_needs result)
   set(headers "")
   foreach(source ${ARGN})
@@ -39,7 +39,7 @@ function(parley_test_needs result)
     parley_unit_of(unit ${header})
     list(APPEND libraries ${libraries_${unit}})
     get_filename_component(name "${unit}" NAME)
-    if(TARGET parley_table_${name})
+    if(name IN_LIST PARLEY_PROTOCOLS)
       list(APPEND tables ${name})
     endif()
   endforeach()

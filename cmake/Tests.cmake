@@ -83,11 +83,10 @@ endfunction()
 function(parley_test_executable name libraries)
   parley_join_tests(compiled ${name} ${ARGN})
   parley_test_needs(needed ${ARGN})
-  list(TRANSFORM needed_tables PREPEND parley_table_)
   add_executable(test_${name} ${compiled})
   parley_compile_as(test_${name} test)
-  target_link_libraries(test_${name} PRIVATE parley_test_main parley_source_dir rapidcheck parley_gmp ${needed_tables}
-                                             ${needed} ${libraries})
+  target_link_libraries(test_${name} PRIVATE parley_test_main parley_source_dir rapidcheck parley_gmp ${needed}
+                                             ${libraries})
 endfunction()
 
 # parley_test_program(name pattern... [LINKS library...]): the program test_<name>, of the remaining `test_sources`
