@@ -16,9 +16,9 @@ std::string describe(const Ballot& ballot) {
   return std::to_string(ballot.round) + " of p" + std::to_string(ballot.proposer.value);
 }
 
-class Neighbours {
+class BallotPair {
  public:
-  Neighbours(const std::string& label, std::uint32_t n, const Ballot& a, const Ballot& b, bool same)
+  BallotPair(const std::string& label, std::uint32_t n, const Ballot& a, const Ballot& b, bool same)
       : n_(n), a_(a), b_(b), same_(same) {
     projection_.label = label + (a.round == 0 ? "" : "ballot " + describe(a) + " and ") + "ballot " + describe(b);
     const std::uint32_t majority = raft::majority(n);  // the model's own are held against the run
@@ -77,7 +77,7 @@ std::vector<Projection> project_ballots(const std::string& label, std::uint32_t 
   for (auto b = proposals.begin(); b != proposals.end(); ++b) {
     const bool first = b == proposals.begin();
     const Ballot a = first ? Ballot{} : std::prev(b)->first;
-    Neighbours pair(label, n, a, b->first, !first && std::prev(b)->second == b->second);
+    BallotPair pair(label, n, a, b->first, !first && std::prev(b)->second == b->second);
     for (const BallotSight& sight : sights) pair.see(sight);
     projections.push_back(pair.take());
   }
