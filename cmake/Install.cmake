@@ -95,7 +95,7 @@ install(CODE "set(source_dir [[${PROJECT_SOURCE_DIR}]])\nset(include_dir ${inclu
 install(SCRIPT cmake/InstallHeaders.cmake)
 # Explanations quote the handlers.
 install(DIRECTORY protocols DESTINATION ${include_dir} FILES_MATCHING PATTERN *.cpp PATTERN core EXCLUDE
-        PATTERN tests EXCLUDE)
+        PATTERN crypto EXCLUDE PATTERN tests EXCLUDE)
 install(DIRECTORY models DESTINATION share/parley REGEX "\\.[ch]pp$|/models/(automata|maps|readers|refinements)$"
         EXCLUDE)
 install(DIRECTORY examples DESTINATION share/parley USE_SOURCE_PERMISSIONS PATTERN out EXCLUDE PATTERN build EXCLUDE

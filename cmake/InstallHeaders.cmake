@@ -5,6 +5,7 @@ block(SCOPE_FOR VARIABLES PROPAGATE CMAKE_INSTALL_MANIFEST_FILES)
        ${source_dir}/models/maps/*.hpp ${source_dir}/models/refinements/*.hpp ${source_dir}/modules/*_module.cpp.in)
   list(APPEND open modules/hot_loops.hpp)  # --optimize adds it to a module
   list(APPEND open modules/refused_fields.hpp)  # --source names refused fields with it
+  list(APPEND open checker/explore/model_system.hpp gpu/dispatcher.hpp gpu/vrf.hpp)  # the manual offers them
   set(installed "")
   while(open)
     list(POP_FRONT open header)
