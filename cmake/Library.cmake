@@ -139,7 +139,7 @@ target_link_libraries(parley_library PRIVATE $<BUILD_INTERFACE:parley_options>)
 file(GLOB_RECURSE base_sources CONFIGURE_DEPENDS protocols/core/*.cpp)
 parley_together(compiled runtime_base ${base_sources} support/contain.cpp
                 support/document_file.cpp support/json_text.cpp support/place.cpp support/privacy.cpp
-                support/resources.cpp faults/contained_types.cpp net/cluster/shell_words.cpp
+                support/resources.cpp support/text_file.cpp faults/contained_types.cpp net/cluster/shell_words.cpp
                 net/world/crash.cpp net/world/trace.cpp experiment/readers/parameters.cpp)
 add_library(parley_runtime SHARED ${compiled})
 add_library(Parley::runtime ALIAS parley_runtime)

@@ -6,6 +6,7 @@
 
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::support {
 
@@ -48,7 +49,7 @@ std::string read_file(const std::filesystem::path& path, std::size_t max_mib,
 }
 
 nlohmann::json read_json_file(const std::filesystem::path& path) {
-  return parse_json(read_file(path), path.string());
+  return parse_json(normalize_text(read_file(path)), path.string());
 }
 
 }  // namespace parley::support

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "support/lenient_json.hpp"
+#include "support/text_file.hpp"
 #include "targets/automata/options.hpp"
 #include "targets/first_order/options.hpp"
 #include "targets/foreign/options.hpp"
@@ -149,8 +150,9 @@ const InputKind* recognise(Glance& file) {
   file.start.resize(std::size_t{1} << 20);
   std::ifstream in(file.path);
   file.start.resize(static_cast<std::size_t>(in.read(file.start.data(), std::ssize(file.start)).gcount()));
-  for (const std::size_t end : {file.start.find('\n'), file.start.size()})
-    if (!file.object.is_object()) file.object = nlohmann::json::parse(file.start.substr(0, end), nullptr, false);
+  const std::string text = support::normalize_text(file.start);
+  for (const std::size_t end : {text.find('\n'), text.size()})
+    if (!file.object.is_object()) file.object = nlohmann::json::parse(text.substr(0, end), nullptr, false);
   for (const InputKind& kind : all_kinds)
     if (has_ending_of(kind, file) && (kind.matches == nullptr || kind.matches(file))) return &kind;
   return nullptr;

@@ -16,6 +16,7 @@
 #include "protocols/core/coin_threshold.hpp"
 #include "support/document_file.hpp"
 #include "support/error.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::deploy {
 namespace {
@@ -42,7 +43,7 @@ void replace_durably(const std::string& target, const std::string& text) {
 
 void edit_process(const std::filesystem::path& file, std::uint32_t process,
                   const std::function<void(ClusterDocument&)>& edit) {
-  ClusterDocument document = ClusterDocument::parse(support::read_file(file));
+  ClusterDocument document = ClusterDocument::parse(support::normalize_text(support::read_file(file)));
   const std::size_t nodes = document.at("nodes").size();
   edit(process < nodes ? document["nodes"][process] : document["clients"][process - nodes]);
   const std::string text = document.dump(2) + "\n";
@@ -86,7 +87,7 @@ std::uint32_t deal_coin(const std::filesystem::path& cluster) {
   const CoinScheme scheme(weights, parameters.require("t").whole(0, weights.empty() ? INT32_MAX : kMaxTotalStake));
   if (scheme.threshold > scheme.first(servers))
     parameters.fail_at("t", "expected a bound that leaves a correct server");
-  ClusterDocument document = ClusterDocument::parse(support::read_file(cluster));
+  ClusterDocument document = ClusterDocument::parse(support::normalize_text(support::read_file(cluster)));
   document["coin"] = tcp::deal_coin(read, scheme);
   replace_durably(std::filesystem::canonical(cluster), document.dump(2) + "\n");
   return scheme.threshold;

@@ -20,6 +20,7 @@
 #include "net/world/trace.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::experiment {
 
@@ -222,7 +223,7 @@ Experiment parse_experiment(json document, const std::filesystem::path& name) {
 json read_document(std::string_view text, const std::filesystem::path& name, const std::vector<std::string>& settings) {
   std::optional<EndsAtOnce> reading;
   if (text.size() > std::size_t{1} << 20) reading.emplace();  // after a shorter one, the verb reports the stop itself
-  json document = support::parse_json(text, name.string());
+  json document = support::parse_json(support::normalize_text(std::string(text)), name.string());
   for (const std::string& setting : settings) apply_setting(document, setting);
   return document;
 }

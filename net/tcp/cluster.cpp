@@ -11,6 +11,7 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/place.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::tcp {
 namespace {
@@ -229,7 +230,7 @@ Cluster parse_cluster(std::string_view text, const std::string& file) {
 }
 
 Cluster read_cluster(const std::string& path) {
-  return parse_cluster(support::read_file(path), path);
+  return parse_cluster(support::normalize_text(support::read_file(path)), path);
 }
 
 json to_json(const Cluster& cluster) {

@@ -339,6 +339,8 @@ Trace parse_trace(std::istream& in, const std::string& file) {
   std::string text;
   std::size_t line = 1;
   if (!std::getline(in, text)) throw InputError(file, "line 1", "expected the header of a trace, found nothing");
+  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
+    throw InputError(file, "line 1", "expected a trace in UTF-8, as it was written, found UTF-16");
   const json header = parse_line(text, file, line);
   Trace trace = read_header(LineReader(header, file, line));
   HeldSteps steps;

@@ -7,6 +7,7 @@
 #include "support/check.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::targets {
 namespace {
@@ -85,9 +86,10 @@ std::string settings_of_fault(const std::string& name, const std::string& verb) 
 }  // namespace
 
 void add_faults_of_nemesis(const std::vector<std::string>& faults, Command& command) {
-  nlohmann::json own;
+  std::ostringstream text;
   if (!faults.empty() && !command.files.empty() && is_regular_file(command.files.front()))
-    own = nlohmann::json::parse(std::ifstream(command.files.front()), nullptr, false);
+    text << std::ifstream(command.files.front()).rdbuf();
+  const nlohmann::json own = nlohmann::json::parse(support::normalize_text(std::move(text).str()), nullptr, false);
   std::vector<std::string> added;
   for (const std::string& name : faults) {
     std::istringstream settings(settings_of_fault(name, command.verb));

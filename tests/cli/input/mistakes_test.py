@@ -32,6 +32,16 @@ class Words(Case):
         self.shell(0, "parley attack echo.py --help && test ! -e ran")
         self.shell(0, "parley simulate experiment.json echo.py --runs 1 && test -e ran")
 
+    def test_json_in_utf16_reads_like_utf8(self):
+        experiment = {"protocol": "bracha", "n": 4, "t": 1, "network": {"scheduler": "events", "loss": 0.5}}
+        (self.folder / "narrow.json").write_text(json.dumps(experiment))
+        (self.folder / "wide.json").write_text(json.dumps(experiment, indent=2), "utf-16", newline="\r\n")
+        narrow, wide = (self.result((0, 1, 3), f"simulate {name}.json --nemesis loss") for name in ("narrow", "wide"))
+        self.assertEqual(wide["metrics"]["messages"], narrow["metrics"]["messages"])
+        self.shell(0, "parley simulate bracha --out run")
+        (self.folder / "wide.trace.jsonl").write_text((self.folder / "run/simulate.trace.jsonl").read_text(), "utf-16")
+        self.shell(2, "parley replay wide.trace.jsonl", "found UTF-16")
+
     def test_a_fault_has_one_name(self):
         for verb in ("attack --budget 20", "explore --max-states 500", "simulate --runs 20"):
             for fault, text in (("loss", "los"), ("duplicate", "duplicat"), ("kill", "restart|planned crash")):
