@@ -55,9 +55,10 @@ TEST_F(Horizons, AMessageIsLostOnlyIfItCanArriveDuringTheOutage) {
   expect(1, "test early.scenario --strict", "late_message", "finishes", "that time has passed");
 }
 
+// The effort is ample, since it also caps the CPU time, and the finding takes half a minute on a slow machine.
 TEST_F(Horizons, FaultsMeetADistantTimerBesideHeartbeats) {
   for (const std::string far : {"1000", "30000"})
-    expect(1, "attack e.json --effort 10 --set attack/timing=timed --set attack/crashes=1 --set parameters/far=" + far,
+    expect(1, "attack e.json --effort 60 --set attack/timing=timed --set attack/crashes=1 --set parameters/far=" + far,
            "crash_in_window", "silence");
 }
 
